@@ -48,9 +48,9 @@ struct DashboardCommand: ParsableCommand {
   @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve = false
   @OptionGroup(title: "Real clients") var gateway: GatewayOptions
 
-  func run() { run(lesson: nil, answers: nil) }
+  func run() { run(lesson: nil) }
 
-  func run(lesson: LessonPlayer?, answers: AnswersFile?, drill: DrillStart? = nil) {
+  func run(lesson asked: LessonOpening?, drill: DrillStart? = nil) {
     // Everything is checked before the terminal is touched.
     let (user, cast) = (UserFiles(configurationPath: display.config), display.cast)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
@@ -69,21 +69,18 @@ struct DashboardCommand: ParsableCommand {
     var session =
       before.map { self.session(before: $0, start, options.session) }
       ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
-    // With --answers, progress comes from that file, because learners may share an account.
-    let progress = LessonProgress(in: .state)
-    session.set(.progress(answers == nil ? progress : progress.forAnotherLearner))
-    if let answers { session.set(.answers(answers.sheets)) }
-    session.set(.lessonHomes(LessonHomes(in: .state, answers: answers)))
+    let lesson = start.prepare(lesson: asked, in: &session)
+    let progress = session.lessonProgress
     start.drill = drill
     let drillNotices = start.drill?.open(in: &session)
     start.notices += drillNotices ?? []
     // The ports are those of the cluster that is shown first.
     var shown = session
-    if serve, let lesson { shown.play(lesson) }
+    if serve, let player = lesson?.start?.player { shown.play(player) }
     let served = serve ? gateway.open(for: shown, start) : nil
     session.set(.gateway(served?.dispatcher))
     // A cold start is there to be watched, and a lesson or a drill has a cluster of its own.
-    if !cold, lesson == nil, drill == nil { session.set(.wallClockPace(start.wallClockPace)) }
+    if !cold, asked == nil, drill == nil { session.set(.wallClockPace(start.wallClockPace)) }
     var app = App(options, session: session)
     let resumeCommand = "orrery --resume" + (plain ? " --plain" : "") + (serve ? " --serve" : "")
     for notice in start.notices { Failure.warn(notice) }
@@ -101,9 +98,10 @@ struct DashboardCommand: ParsableCommand {
       Failure.badInput("\(error); `orrery run` and --plain need none")
     }
     defer { terminal.close() }
-    app.resume(start.runPlace, lecture: start.lecturePlace)
+    if let place = start.runPlace { app.resume(place) }
+    if lesson?.isOverOwnCluster == true { lesson?.open(in: &app) }
     app.state.show(notices: start.notices)
-    if let lesson { app.play(lesson) }
+    if lesson?.isOverOwnCluster == false { lesson?.open(in: &app) }
     var loop = DashboardLoop(
       app, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
     loop.frameTime = frameTime
@@ -113,15 +111,12 @@ struct DashboardCommand: ParsableCommand {
     loop.noteFiles = { Terminal.noteForCrash($0) }
     if let cast { loop.cast(to: cast, force: work.force) }
     loop.kubeconfig = served?.kubeconfig
-    loop.answers = answers
-    loop.files.progress = ProgressPart(session.lessonProgress, in: .state)
-    if answers == nil {
-      loop.files.lecture = LecturePart(in: .state)
-      loop.files.cueWriter = CueWriter(in: .state)
-    }
+    loop.files.answers = lesson?.answers
+    loop.files.progress = ProgressPart(progress, in: .state)
+    if lesson?.answers == nil { loop.files.cueWriter = CueWriter(in: .state) }
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
-    let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first
+    let problem = loop.finishCast()
     for line in loop.session.unfinishedWork { Failure.warn(line) }
     loop.files.end(loop.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }

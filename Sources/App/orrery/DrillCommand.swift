@@ -218,6 +218,6 @@ struct DrillCommand: ParsableCommand {
     dashboard.display = display
     dashboard.serve = serve
     dashboard.gateway = gateway
-    dashboard.run(lesson: nil, answers: nil, drill: start)
+    dashboard.run(lesson: nil, drill: start)
   }
 }

@@ -164,8 +164,9 @@ struct LessonCommand: ParsableCommand {
     guard (1...lesson.scenes.count).contains(first) else {
       Failure.badInput("--scene \(first): expected a number from 1 to \(lesson.scenes.count)")
     }
-    let file: AnswersFile?
-    do { file = try answers.map { try AnswersFile($0, for: lesson) } } catch {
+    let place: LessonStart.Place = scene.map { .scene($0 - 1) } ?? .usual
+    let opening: LessonOpening
+    do { opening = try LessonOpening(lesson, at: place, answers: answers) } catch {
       Failure.badInput("\(error)")
     }
     Console.attachKeyboard()
@@ -174,10 +175,7 @@ struct LessonCommand: ParsableCommand {
     dashboard.display = display
     dashboard.serve = serve
     dashboard.gateway = gateway
-    let player: LessonPlayer = try LessonPlayer(
-      lesson, scene: scene.map { $0 - 1 } ?? file?.carriedScene, answers: file?.sheet(for: lesson),
-      progress: present ? nil : LessonProgress(in: .state)[lesson])
-    dashboard.run(lesson: player, answers: file)
+    dashboard.run(lesson: opening)
   }
 }
 

@@ -21,7 +21,7 @@ struct Orrery: ParsableCommand {
         orrery lesson tour           if Kubernetes is new to you
         orrery lesson architecture   a lecture for one class period
       """,
-    version: "orrery 0.15.0 (engine revision \(Recording.engineRevision))",
+    version: "orrery 0.16.0 (engine revision \(Recording.engineRevision))",
     groupedSubcommands: [
       CommandGroup(
         name: "Learning",

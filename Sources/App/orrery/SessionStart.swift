@@ -41,8 +41,9 @@ struct SessionStart {
   /// Lets the session make up for the real time that its start takes.
   private(set) var wallClockPace: WallClockPace = WallClockPace()
 
-  /// Nil unless `--resume` goes back into the lecture.
-  private(set) var lecturePlace: LecturePlace?
+  /// Nil unless `--resume` goes back into a lesson.
+  private var lastLesson: LastLesson?
+  private let asksFirst: Bool
 
   var continues: Bool { earlier != nil }
   var runPlace: RunPlace? { earlier?.place }
@@ -54,6 +55,7 @@ struct SessionStart {
     if work.resume, files.count > 1 {
       Failure.badInput("--resume takes the name of one run; `orrery runs` lists them")
     }
+    self.asksFirst = asksFirst
     let (name, files) = work.resume ? (files.first, []) : (nil, files)
     let input = InputFiles(
       files, cluster: cluster, options: manifests,
@@ -74,9 +76,9 @@ struct SessionStart {
     let progress = hasEarlierRun ? ProgressLine("reading the earlier run") : nil
     do {
       defer { progress?.finish() }
-      if work.resume, name == nil, hasScreen { lecturePlace = LecturePlace(in: .state) }
-      let hasOnlyLecture = lecturePlace != nil && SavedRun.all(in: .state).isEmpty
-      if work.resume, !hasOnlyLecture { try openRun(named: name, asksFirst: asksFirst) }
+      if work.resume, name == nil, hasScreen { lastLesson = LastLesson(in: .state) }
+      let hasOnlyLesson = lastLesson != nil && SavedRun.all(in: .state).isEmpty
+      if work.resume, !hasOnlyLesson { try openRun(named: name, asksFirst: asksFirst) }
       try findRecording(files, work, isSameFile: isSameFile)
     } catch let problem as ScenarioProblem {
       Failure.badInput("\(problem.source): \(problem.message)")
@@ -179,11 +181,33 @@ struct SessionStart {
     return session
   }
 
+  /// Has the session save its lessons, and prepares the one that is asked for or was left. Exits with
+  /// one line if that cannot be opened, unless `--resume` has a run to go on with.
+  mutating func prepare(lesson asked: LessonOpening?, in session: inout ClusterSession)
+    -> LessonOpening?
+  {
+    do {
+      var opening =
+        try asked ?? lastLesson.map { try LessonOpening(resuming: $0, asksFirst: asksFirst) }
+      var prepared = session
+      prepared.saveLessons(answers: opening?.answers)
+      try opening?.prepare(in: prepared)
+      session = prepared
+      return opening
+    } catch {
+      guard continues else { Failure.badInput((asked == nil ? "--resume: " : "") + "\(error)") }
+      notices.append("the lesson that you left cannot be opened; this is your last run: \(error)")
+      session.saveLessons(answers: nil)
+      return nil
+    }
+  }
+
   func sessionFiles(_ served: OpenGateways?) -> SessionFiles {
     var files = SessionFiles()
     files.inputPaths = inputPaths
     files.drillResults = drill?.results
     files.drill = drill?.saver
+    files.lastLesson = LastLessonPart(in: .state)
     files.run = RunPart(in: .state, continuing: savedRun, as: earlier)
     files.run?.source = earlier == nil ? source : earlier?.source
     files.run?.attachments = served?.attachments() ?? [:]

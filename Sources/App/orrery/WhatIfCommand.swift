@@ -141,7 +141,9 @@ struct WhatIfCommand: ParsableCommand {
 
   /// This command line without the subcommand and the flags that only it has.
   private var dashboardCommand: String {
-    let own = ["--output", "--max-down", "--for", "--threads", "--baseline", "--only", "--may-lose"]
+    let own = [
+      "--output", "--max-down", "--for", "--threads", "--baseline", "--only", "--may-lose",
+    ]
     var (kept, rest) = (["orrery"], CommandLine.arguments.dropFirst(2))
     while let word = rest.popFirst() {
       if own.contains(word) {

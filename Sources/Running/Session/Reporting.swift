@@ -75,7 +75,9 @@ extension ClusterSession {
           play: play(of: lesson), hasBeatsAhead: lesson.hasBeatsAhead,
           isShowingEffects: lesson.isShowingEffects, endings: sceneEndings,
           hasOwnClusterWaiting: lesson.suspended != nil,
-          hasTerminal: !lesson.isOnDetour && lesson.player.hasTerminal))
+          hasTerminal: !lesson.isOnDetour && lesson.player.hasTerminal,
+          handInAdvice: lesson.player.phase == .summary
+            ? savedWork.lessons?.handInAdvice(for: lesson.player.lesson) : nil))
     }
   }
 

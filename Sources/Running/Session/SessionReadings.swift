@@ -43,7 +43,6 @@ extension ClusterSession {
   package var download: DownloadProgress? { files.download }
 
   public var lessonProgress: LessonProgress { savedWork.progress }
-  public var keepsAnswers: Bool { savedWork.keepsAnswers }
   package var isLessonCluster: Bool { savedWork.isLessonCluster }
 
   public var gateway: (any ClientGateway)? { outsiders.gateway }

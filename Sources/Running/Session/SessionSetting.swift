@@ -17,7 +17,7 @@ package enum SessionSetting: Sendable {
   case shellSize(columns: Int, rows: Int)
   /// The machine whose files and network commands may use, if any.
   case machine(UserMachine?)
-  case lessonHomes(LessonHomes)
+  case savedLessons(SavedLessons)
   case progress(LessonProgress)
   /// Keeps the learner's answers for grading, beginning with these.
   case answers([AnswerSheet])
@@ -34,7 +34,7 @@ extension ClusterSession {
     case .watchedServices(let services): history.watch(services)
     case .shellSize(let columns, let rows): shells.resize(columns: columns, rows: rows)
     case .machine(let user): files.use(user)
-    case .lessonHomes(let homes): files.keepLessonFiles(in: homes)
+    case .savedLessons(let lessons): savedWork.saveLessons(in: lessons)
     case .progress(let progress): savedWork.resume(progress)
     case .answers(let sheets): savedWork.keepAnswers(beginningWith: sheets)
     }

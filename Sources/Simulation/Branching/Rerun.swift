@@ -98,3 +98,18 @@ package struct Rerun: Sendable {
     return (message.content, target)
   }
 }
+
+extension Timeline {
+  /// The world of this branch after so many inputs, at a time, and after so many deliveries.
+  package func world(afterInputs count: Int, at time: Tick, events: UInt64) -> World {
+    let keyframes = branchLog.keyframes
+    let nearest = keyframes.last {
+      $0.inputs <= count && $0.usableFrom <= time && $0.world.events <= events
+    }
+    let keyframe = nearest ?? keyframes[0]
+    var rerun = Rerun(keyframe.world, inputs: inputs[keyframe.inputs..<count])
+    rerun.giveInputs(through: .distantFuture)
+    rerun.world.reach(time, events: events)
+    return rerun.world
+  }
+}

@@ -96,6 +96,9 @@ public struct PrivateFolder: Sendable {
       .reduce(0) { $0 + $1.size }
   }
 
+  /// Deletes one of its files.
+  public func remove(_ name: String) { unlink(Paths.join(path, name)) }
+
   /// Deletes the folder with its contents.
   public func remove() { try? FileManager.default.removeItem(atPath: path) }
 }

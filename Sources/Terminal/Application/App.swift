@@ -124,6 +124,8 @@ public struct App: Sendable {
 
   public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
 
+  public mutating func play(_ start: LessonStart) { updateSession { $0.play(start) } }
+
   /// Nil while a lesson or a drill has the screen.
   var runPlace: RunPlace? {
     guard !session.isLessonCluster else { return nil }
@@ -132,12 +134,13 @@ public struct App: Sendable {
   }
 
   /// Opens the dashboard as it was left.
-  public mutating func resume(_ place: RunPlace?, lecture: LecturePlace?) {
-    if let place {
-      updateSession(place.restore)
-      updateState { $0.reopenView(named: place.view, list: place.list) }
-    }
-    if let lecture { updateSession(lecture.open) }
+  public mutating func resume(_ place: RunPlace) {
+    updateSession(place.restore)
+    updateState { $0.reopenView(named: place.view, list: place.list) }
+  }
+
+  public mutating func resume(_ last: LastLesson, at start: LessonStart) {
+    updateSession { last.open(start, in: &$0) }
   }
 }
 

@@ -45,7 +45,7 @@ private struct SavedRunCost {
     files.run = RunPart(in: state)
     var saveTimes: [(forKey: Double, later: Double)] = []
     func timeSaving(isInHurry: Bool) -> Double {
-      files.run?.isInHurry = isInHurry
+      files.setHurry(isInHurry)
       return Stopwatch.time { _ = files.update(session) }
     }
     func perform(_ command: SessionCommand) {

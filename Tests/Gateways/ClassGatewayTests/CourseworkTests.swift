@@ -36,7 +36,7 @@ struct CourseworkTests {
       var (other, seat) = (
         Coursework(Coursework.Files(), options: options), ClusterSession(options)
       )
-      try other.take(.cluster(session.present(named: "handed out")), in: &seat)
+      try other.take(.cluster(session.handout(named: "handed out")), in: &seat)
       #expect(seat.timeline.world.digest() == digest, "scene \(index + 1)")
     }
   }

@@ -14,12 +14,12 @@ struct JournalTests {
     for number in 1...6 {
       timeline.advance(to: timeline.now + .milliseconds(10))
       try timeline.apply(.fail(Fault(.host("worker-\(number)"))))
-      for log in timeline.branchLogs { journal.catchUp(with: log) }
+      journal.catchUp(with: timeline)
       guard number.isMultiple(of: 2) else { continue }
       timeline.rewind(toBeforeInput: timeline.seen - 1)
       timeline.undoFuture(named: "\(number)")
     }
-    for log in timeline.branchLogs { journal.catchUp(with: log) }
+    journal.catchUp(with: timeline)
     return (timeline, journal)
   }
 

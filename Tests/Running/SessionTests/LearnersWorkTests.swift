@@ -94,7 +94,7 @@ struct LearnersWorkTests {
     restart()
     try open(scene: 1)
     #expect(bench.run("cat notes notes.given; echo more >> notes") == "mine\ngiven\n")
-    try work.take(.cluster(teacher.session.present(named: "handed out")), in: &bench.session)
+    try work.take(.cluster(teacher.session.handout(named: "handed out")), in: &bench.session)
     #expect(bench.session.homeFileNames == ["handed", "notes", "notes.given", "run.sh"])
     try work.drill([bench.path("tasks.yaml")], in: &bench.session)
     try work.drill(["off"], in: &bench.session)

@@ -34,14 +34,14 @@ import Testing
   private mutating func open(_ name: String, answers: String? = nil) throws -> String? {
     _ = files.finish(bench.session)
     bench.restart()
+    files = SessionFiles()
     let state = PrivateFolder(bench.path("../state"))
     let sheet = try answers.map {
       try AnswersFile(bench.path($0), for: LessonLibrary.load(bench.path(name)))
     }
     let progress = LessonProgress(in: state)
     bench.session.set(.progress(sheet == nil ? progress : progress.forAnotherLearner))
-    bench.session.set(.lessonHomes(LessonHomes(in: state, answers: sheet)))
-    files = SessionFiles()
+    bench.session.set(.savedLessons(SavedLessons(in: state, answers: sheet)))
     files.progress = ProgressPart(bench.session.lessonProgress, in: state)
     bench.session.perform(lesson: .start(bench.path(name)))
     return bench.session.lesson?.scene.title
@@ -92,11 +92,11 @@ import Testing
     try write("ABC", to: "a.yaml")
     try bench.write([], to: "../state")
     try open("a.yaml")
-    #expect(files.update(bench.session)?.hasPrefix("your progress is not saved") == true)
+    #expect(files.update(bench.session)?.hasPrefix("this lesson is not saved") == true)
     bench.session.perform(lesson: .openScene(1))
     #expect(files.update(bench.session) == nil)
     #expect(files.hasFailed)
-    #expect(files.finish(bench.session).notes.count == 1)
+    #expect(files.finish(bench.session).notes.count == 2)
     try move("../state", to: "away")
     #expect(try open("a.yaml") == "B")
   }

@@ -32,7 +32,8 @@ public struct ClassAccess {
     }
     if earlier.isSecure, !address.isSecure {
       address.notices.append(
-        "The class has left HTTPS. Learners need the new link, and `release SEAT` to get their seats")
+        "The class has left HTTPS. Learners need the new link, and `release SEAT` to get their seats"
+      )
     }
     if listen == nil, let host = earlier.host, Self.isNetwork(host) {
       address.closedHost = host

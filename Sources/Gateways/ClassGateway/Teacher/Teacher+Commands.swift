@@ -134,7 +134,7 @@ extension Teacher {
     switch (command.name, rest.count) {
     case ("handout", 0):
       guard !app.session.isBooting else { throw ClassProblem(SessionEvent.bootingNotice) }
-      assignment = .cluster(app.session.present(named: "handed out"))
+      assignment = .cluster(app.session.handout(named: "handed out"))
       done = "everyone has a copy of your cluster"
     case ("drill", 1):
       let plan = try DrillPlan(drill: rest[0], seed: seed)

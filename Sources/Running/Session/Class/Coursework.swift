@@ -29,6 +29,7 @@ package struct Coursework: Sendable {
     var assignment: Int = 0
     var lastLine: Int?
     var lastHomeFile: Int?
+    var visits: SceneVisits?
   }
 
   /// A request to copy one of the files before it is written again.
@@ -147,6 +148,7 @@ package struct Coursework: Sendable {
     }
     session.set(.progress(LessonProgress(text: work.progress)))
     session.set(.answers(sheets))
+    session.savedWork.visits = work.visits ?? SceneVisits()
     session.files.restore(work.home ?? [:])
     let problem = takeProblem(of: &session)
     return (session, problem)
@@ -209,6 +211,7 @@ package struct Coursework: Sendable {
     }
     work.progress = session.lessonProgress.text
     work.scene = session.savedScene()
+    work.visits = session.savedWork.visits
     if !session.timeline.isInPast { session.files.collect(from: session.timeline) }
     work.home = session.files.home.files
     sheets.merge(session.answers)
@@ -229,6 +232,7 @@ package struct Coursework: Sendable {
       leave(&session)
       let player = try player(of: name, at: index, in: session)
       session.play(player)
+      session.continueOpenTask()
       session.savedWork.note(player)
     case .drills(let plan):
       let player = try plan.player()
@@ -257,6 +261,7 @@ package struct Coursework: Sendable {
     session.shells.close(on: &session.playhead)
     session.handInWork()
     session.commands.dropAll(on: &session.playhead)
+    session.keepVisit(endedBy: .toAnotherScene)
     note(&session)
     var name: String?
     if let player = session.lesson, player.phase == .intro || keepsFinished,

@@ -98,6 +98,15 @@ extension Timeline {
 
 extension ClusterSession {
   mutating func savedCluster() -> SavedCluster {
+    var saved = outlineOfCluster
+    for (place, log) in timeline.branchLogs.sorted(by: { $0.id < $1.id }).enumerated() {
+      saved.branches[place].recording = savedWork.recording(of: log)
+    }
+    return saved
+  }
+
+  /// The same without the recordings, which a journal has.
+  var outlineOfCluster: SavedCluster {
     let index = RunIndex(self)
     var saved = SavedCluster(
       current: index.current, now: timeline.now.microseconds, isRunning: isRunning,
@@ -111,18 +120,29 @@ extension ClusterSession {
           id: log.id, name: branch.name, undone: branch.undone, parent: branch.parent,
           forkedAt: branch.forkedAt,
           end: branch.end, events: isPresent ? timeline.world.events : nil,
-          origin: savedWork.origin(of: log.id, in: timeline),
-          recording: savedWork.recording(of: log)))
+          origin: savedWork.origin(of: log.id, in: timeline), recording: ""))
     }
     return saved
   }
 
   /// The cluster that is shown now, without its future.
-  package func present(named name: String) -> SavedCluster.Branch {
+  func present(named name: String) -> SavedCluster.Branch {
+    branch(named: name, of: Array(timeline.inputs[..<timeline.seen]), events: timeline.world.events)
+  }
+
+  /// The same for a class, without the files that the teacher has only looked at.
+  package func handout(named name: String) -> SavedCluster.Branch {
+    let (inputs, events) = timeline.inputsForOthers
+    return branch(named: name, of: inputs, events: events)
+  }
+
+  private func branch(named name: String, of inputs: [Timeline.Recorded], events: UInt64)
+    -> SavedCluster.Branch
+  {
     SavedCluster.Branch(
-      name: name, end: timeline.now.microseconds, events: timeline.world.events,
+      name: name, end: timeline.now.microseconds, events: events,
       origin: savedWork.origin(of: timeline.branchID, in: timeline),
-      recording: savedWork.recording(upTo: timeline))
+      recording: savedWork.recording(of: inputs, on: timeline))
   }
 
   /// Replays every branch, in place of those with the same IDs.
@@ -163,9 +183,12 @@ extension ClusterSession {
       id: branch.id, name: branch.name, undone: branch.undone, parent: parent?.id,
       forkedAt: max(branch.forkedAt, world.now.microseconds), end: branch.end
     ).branch
+    // After a crash, a journal may be ahead of its index, and its last input needs a moment to act.
+    let isAhead = run.notice == nil && run.end > saved.end
+    let end = isAhead ? run.end + .seconds(1) : max(saved.end, run.end, world.now)
     let stored = StoredBranch(
-      saved: saved, start: world, inputs: run.inputs, end: max(saved.end, run.end, world.now),
-      events: run.notice == nil ? branch.events : nil)
+      saved: saved, start: world, inputs: run.inputs, end: end,
+      events: run.notice == nil && !isAhead ? branch.events : nil)
     let relative = parent.map { SharedPast(with: $0.id, until: saved.forkedAt) }
     Playhead.replay(stored, sharing: relative, in: &self)
   }

@@ -33,6 +33,9 @@ struct SavedScene: Codable, Equatable, Sendable {
   /// The index of the beat that is shown, or from which the detour has started.
   var beat: Int?
   var beatsVersion: Int?
+  /// Earlier releases noted neither of these.
+  var identity: SceneIdentity?
+  var steps: [BranchID: [StepProgress.Mark]]?
 
   /// That of the tour, when editions were not yet saved.
   private static let unsavedEdition: Int = 3
@@ -52,6 +55,13 @@ struct SavedScene: Codable, Equatable, Sendable {
 
 extension ClusterSession {
   mutating func savedScene() -> SavedScene? {
+    guard var saved = outlineOfScene else { return nil }
+    saved.cluster = savedCluster()
+    return saved
+  }
+
+  /// The same without the recordings, which a journal has.
+  var outlineOfScene: SavedScene? {
     guard let player = lesson else { return nil }
     let phase: SavedScene.Phase =
       switch player.phase {
@@ -67,14 +77,27 @@ extension ClusterSession {
     return SavedScene(
       lesson: player.lesson.nameInClass, index: player.index, phase: phase, choice: player.choice,
       hints: player.hintsShown, showsSolution: player.showsSolution,
-      attempt: phase == .intro ? nil : activity.lesson?.attempt, cluster: savedCluster(),
+      attempt: phase == .intro ? nil : activity.lesson?.attempt, cluster: outlineOfCluster,
       edition: player.lesson.edition, detour: detour, beat: activity.lesson?.beats.shown,
-      beatsVersion: LectureBeats.version)
+      beatsVersion: LectureBeats.version, identity: SceneIdentity(player),
+      steps: player.progress?.marksByBranch)
   }
 
   /// Repeats what the learner did, with a player that has just opened the scene.
   mutating func resume(_ saved: SavedScene, with player: LessonPlayer) throws {
     play(player)
+    try repeatWork(of: saved)
+  }
+
+  /// The same in a scene that has just been opened.
+  mutating func repeatWork(of saved: SavedScene) throws {
+    guard let player = lesson else { return }
+    guard saved.identity?.fits(player) != false else {
+      return say("This scene has been edited since you left it, so it starts again", .warn)
+    }
+    // Playing the solution again is no new visit.
+    let visits = savedWork.visits
+    defer { savedWork.visits = visits }
     if let choice = saved.choice { perform(lesson: .choose(choice)) }
     let isOnOwnSteps = player.scene.hasSteps && !saved.showsSolution
     if !isOnOwnSteps { showHints(saved.hints) }
@@ -82,7 +105,11 @@ extension ClusterSession {
     if isOnOwnSteps {
       try reopen(saved.cluster, from: start)
       activity.lesson?.acceptInputs(of: playhead.timeline)
-      activity.lesson?.recallSteps(on: playhead.timeline, isAtResult: saved.phase != .intro)
+      if let steps = saved.steps, saved.identity?.isOfThisEngine == true {
+        activity.lesson?.restoreSteps(steps, on: playhead.timeline)
+      } else {
+        activity.lesson?.recallSteps(on: playhead.timeline, isAtResult: saved.phase != .intro)
+      }
       if saved.phase == .summary, lesson?.phase == .result { perform(lesson: .forward) }
       return showHints(saved.hints)
     } else if saved.phase != .intro, player.scene.hasBeats {

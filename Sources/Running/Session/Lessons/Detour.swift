@@ -52,7 +52,7 @@ extension ClusterSession {
   /// Opens the scene again, with the same choice.
   mutating func reopenScene() {
     let choice = lesson?.choice
-    act(inLesson: .reset)
+    act(inLesson: .openScene(lesson?.index ?? 0))
     if let choice { act(inLesson: .choose(choice)) }
   }
 

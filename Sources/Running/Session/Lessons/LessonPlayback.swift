@@ -220,6 +220,12 @@ struct LessonPlayback: Sendable {
     player.recallSteps(on: timeline, isAtResult: isAtResult)
   }
 
+  mutating func restoreSteps(_ saved: [BranchID: [StepProgress.Mark]], on timeline: Timeline) {
+    player.restoreSteps(saved, on: timeline)
+  }
+
+  mutating func continueAnswers() -> Timeline? { player.continueAnswers() }
+
   mutating func beginHandIn() {
     assert(player.isSolving, "there is no task to hand in")
     isHandingIn = true

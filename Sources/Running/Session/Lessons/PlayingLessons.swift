@@ -25,7 +25,6 @@ extension ClusterSession {
     files.collect(from: timeline)
     if player.index == 0 { files.yieldToLesson() }
     load(Timeline(player.start.world))
-    resumeHome(of: player)
     // The learner's first key may come before the first turn of the loop.
     activity.lesson?.followUp(playhead.timeline)
     activity.lesson?.acceptInputs(of: playhead.timeline)
@@ -44,7 +43,7 @@ extension ClusterSession {
     activity.lesson?.conclude(on: playhead.timeline, isHandedIn: isHandedIn)
     guard let lesson else { return }
     savedWork.note(lesson)
-    savedWork.keep(lesson.answers)
+    savedWork.keepAnswers(of: lesson)
   }
 
   /// Returns whether more is left to do.
@@ -54,7 +53,8 @@ extension ClusterSession {
 
   /// The answers that may not have been saved yet, the latest last.
   package var answers: [AnswerSheet] {
-    savedWork.answerSheets + [lesson?.answers].compactMap(\.self)
+    guard let lesson, !lesson.lesson.isPresented else { return savedWork.answerSheets }
+    return savedWork.answerSheets + [lesson.answers]
   }
 
   mutating func perform(lesson command: LessonAction) {
@@ -82,21 +82,32 @@ extension ClusterSession {
       case .showHint: activity.lesson?.showHint()
       case .showBeat(let index): if lesson?.scene.hasBeats == true { show(beat: index) }
       case .answer(let finding): answer(finding: finding)
-      case .reset: perform(lesson: .openScene(lesson?.index ?? 0))
+      case .reset: try turnScene(.openScene(lesson?.index ?? 0), ending: .restart)
+      case .showSolution: try turnScene(action, ending: .solution)
       case .forward where isPlayingScene:
         clock.pause()
         activity.lesson?.skipAhead()
         clock.setRunning(true)
       case .openScene(let index) where lesson?.lesson.scenes.indices.contains(index) != true:
         say("There is no such scene", .warn)
-      case .forward, .back, .openScene, .showSolution: try turnScene(action)
+      case .forward, .back, .openScene: try turnScene(action, ending: .toAnotherScene)
       }
     } catch {
       emit(.refused(error.description))
     }
   }
 
-  private mutating func turnScene(_ action: LessonAction) throws(ManifestProblem) {
+  /// - Parameter departure: what becomes of the visit, if the action opens a scene.
+  private mutating func turnScene(_ action: LessonAction, ending departure: Departure)
+    throws(ManifestProblem)
+  {
+    guard let openings = lesson?.openings else { return }
+    let earlier = self
+    try turnScene(action)
+    if lesson?.openings != openings { beginVisit(after: earlier, endedBy: departure) }
+  }
+
+  mutating func turnScene(_ action: LessonAction) throws(ManifestProblem) {
     let isRetry = lesson?.canRetry == true
     let current = timeline
     let replacement = try activity.lesson?.turn(action, from: current)
@@ -116,9 +127,15 @@ extension ClusterSession {
 
   private mutating func startLesson(_ name: String) throws(ManifestProblem) {
     guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
-    let lesson: Lesson = try LessonLibrary.load(name)
-    let sheet = savedWork.sheet(for: lesson)
-    let player = try LessonPlayer(lesson, answers: sheet, progress: lessonProgress[lesson])
+    // The lesson that is left may be the one that is asked for.
+    var left = self
+    left.keepVisit(endedBy: .outOfLesson)
+    let start = try left.start(of: try LessonLibrary.load(name))
+    playOverOwnCluster(start)
+  }
+
+  /// Sets the user's own cluster aside until they leave the lesson.
+  package mutating func playOverOwnCluster(_ start: LessonStart) {
     commands.closeForeground(on: &playhead, telling: &frontEnd)
     commands.dropStream(on: &playhead)
     clock.pause()
@@ -129,12 +146,13 @@ extension ClusterSession {
     let isLeavingOwnCluster = activity.lesson == nil && hasScreen
     let suspended: LessonPlayback.Suspended? =
       activity.lesson == nil ? LessonPlayback.Suspended(own) : activity.lesson?.suspended
-    play(player)
+    play(start)
     activity.lesson?.suspend(suspended)
     if isLeavingOwnCluster { emit(.setClusterAside) }
   }
 
   private mutating func leaveLesson() {
+    keepVisit(endedBy: .outOfLesson)
     guard let playback: LessonPlayback = activity.lesson.take() else { return }
     clock.pause()
     guard let earlier: ClusterSession = playback.suspended?.session else { return }

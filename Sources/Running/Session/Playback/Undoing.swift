@@ -54,7 +54,7 @@ struct UndoTarget {
 /// Takes the user's actions back. Unlike a rewind, this keeps them from happening again.
 extension ClusterSession {
   mutating func undo() {
-    guard mayUndo() else { return }
+    guard mayUndo(), !undoRestart() else { return }
     guard let action = timeline.ownActions.last else { return sayNothingToUndo() }
     if case .detour(_, let input)? = activity.lesson?.course, action.start <= input {
       returnToScene()
@@ -69,8 +69,8 @@ extension ClusterSession {
 
   mutating func redo() {
     guard mayUndo() else { return }
-    guard let undone = timeline.lastUndone else { return say("nothing to redo") }
-    switchBranch(undone.id)
+    if let undone = timeline.lastUndone { return switchBranch(undone.id) }
+    if !redoVisit() { say("nothing to redo") }
   }
 
   package var canUndo: Bool { activity.rules.undo == .actions }

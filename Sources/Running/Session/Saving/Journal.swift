@@ -136,27 +136,34 @@ struct Journal: Sendable {
 
   // MARK: Writing
 
-  /// Adds the inputs of a branch that are not here yet. Its parent must be up to date.
-  mutating func catchUp(with log: BranchLog) {
+  /// Adds the inputs of all branches that are not here yet.
+  ///
+  /// - Parameter earlier: the inputs that came before the timeline's own start.
+  mutating func catchUp(with timeline: Timeline, after earlier: [Timeline.Recorded] = []) {
+    for log in timeline.branchLogs { catchUp(with: log, after: earlier) }
+  }
+
+  /// Its parent must be up to date.
+  private mutating func catchUp(with log: BranchLog, after earlier: [Timeline.Recorded]) {
     assert(hasChecksums && damage == nil, "this journal has to stay as it is")
-    let known = places[log.id].flatMap { lines[$0].count <= log.inputs.count ? $0 : nil }
-    if known == nil { begin(log) }
-    guard let place = places[log.id], lines[place].count < log.inputs.count else { return }
+    let count = earlier.count + log.inputs.count
+    let known = places[log.id].flatMap { lines[$0].count <= count ? $0 : nil }
+    if known == nil { begin(log, sharing: log.sharedInputs.map { earlier.count + $0 }) }
+    guard let place = places[log.id], lines[place].count < count else { return }
     if open != place || recording == nil { add("\(JournalText.marker)\(log.id)\n", after: 0) }
     var writer = recording.take() ?? Recording(log.keyframes[0].world.spec)
-    for input in log.inputs[lines[place].count...] {
+    for index in lines[place].count..<count {
+      let input = index < earlier.count ? earlier[index] : log.inputs[index - earlier.count]
       add(writer.step(input), after: lines[place].lastChecksum)
     }
     recording = writer
-    assert(lines[place].count == log.inputs.count, "an input is not one step")
+    assert(lines[place].count == count, "an input is not one step")
   }
 
-  private mutating func begin(_ log: BranchLog) {
+  private mutating func begin(_ log: BranchLog, sharing shared: Int?) {
     let writer = Recording(log.keyframes[0].world.spec)
     let start = "\(JournalText.marker)\(log.id)"
-    if let parent = log.parent, let shared = log.sharedInputs,
-      let previous = checksum(of: parent, after: shared)
-    {
+    if let parent = log.parent, let shared, let previous = checksum(of: parent, after: shared) {
       add(
         "\(start) from \(parent) after \(shared) at \(log.forkedAt.microseconds)\n", after: previous
       )

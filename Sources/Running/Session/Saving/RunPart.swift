@@ -18,10 +18,7 @@ public struct RunPart: SavedPart {
   private var hasNewAttachments: Bool = false
   private let state: PrivateFolder
   private var run: SavedRun?
-  private var journal: Journal = Journal()
-  private var file: AppendingFile?
-  /// How many of the journal's bytes the file has been given.
-  private var written: Int = 0
+  private var file: JournalFile = JournalFile()
   /// The folders of the branches that this journal lacks.
   private var earlierFolders: [BranchID: PrivateFolder] = [:]
   /// How many inputs those branches were found to have.
@@ -38,7 +35,7 @@ public struct RunPart: SavedPart {
   private var isWanted: Bool
   private var checkedAt: Double = 0
   /// While it is set, new inputs are only appended, and nothing waits for the disk.
-  package var isInHurry: Bool = false
+  var isInHurry: Bool = false
   /// Whether the journal has inputs that the index does not count yet.
   private(set) var isIndexBehind: Bool = false
 
@@ -60,8 +57,9 @@ public struct RunPart: SavedPart {
     if keepsOriginals {
       for id in work.branchIDs { earlierFolders[id] = store.earlier[id] ?? store.latest.folder }
     } else {
-      journal = store.latest.journal ?? Journal()
+      var journal = store.latest.journal ?? Journal()
       journal.keep(only: work.branchIDs)
+      file = JournalFile(journal)
     }
   }
 
@@ -85,7 +83,7 @@ public struct RunPart: SavedPart {
     var run = if let run { run } else { try SavedRun(in: state) }
     if keepsOriginals { try run.setFilesAside(revision: Recording.engineRevision) }
     (self.run, keepsOriginals) = (run, false)
-    try appendInputs(of: session.timeline, in: run.folder)
+    try file.append(session.timeline, in: run.folder)
     guard isFinal || !isInHurry else { return isIndexBehind = true }
     var index = index(of: session, in: run)
     index.savedAt = now
@@ -99,8 +97,7 @@ public struct RunPart: SavedPart {
     }
     isIndexBehind = index.branches.map(\.inputs) != saved?.branches.map(\.inputs)
     guard isFinal || isDue(index) else { return }
-    // The index counts on the journal, which must therefore reach the disk first.
-    try file?.flush()
+    try file.flush()
     try run.folder.write(index.text, as: RunIndex.file)
     saved = index
     isIndexBehind = false
@@ -109,6 +106,7 @@ public struct RunPart: SavedPart {
   private func index(of session: ClusterSession, in run: SavedRun) -> RunIndex {
     var index = RunIndex(session)
     index.leftAs = place
+    let journal = file.journal
     for (place, branch) in index.branches.enumerated() {
       index.branches[place].inputs = journal.count(of: branch.id) ?? earlierCounts[branch.id]
       guard !journal.has(branch.id) else { continue }
@@ -123,28 +121,14 @@ public struct RunPart: SavedPart {
     return index.branches != saved.branches && abs(index.savedAt - saved.savedAt) >= interval
   }
 
-  private mutating func appendInputs(of timeline: Timeline, in folder: PrivateFolder)
-    throws(FileProblem)
-  {
-    for log in timeline.branchLogs { journal.catchUp(with: log) }
-    if file == nil {
-      file = try folder.open(Journal.file)
-      written = 0
-    }
-    // The file keeps a piece that it could not write.
-    let new = String(decoding: journal.bytes[written...], as: UTF8.self)
-    written = journal.bytes.count
-    try file?.append(new)
-  }
-
   /// Someone may clean the state folder while Orrery runs. Everything is then written again.
   private mutating func noticeLostFiles() {
     guard let folder = run?.folder, saved != nil,
       FileStatus(Paths.join(folder.path, RunIndex.file)) == nil
-        || file?.isLost == true
+        || file.isLost
     else { return }
     if FileStatus(folder.path) == nil { run = nil }
-    file = nil
+    file.close()
     saved = nil
     hasNewAttachments = true
   }

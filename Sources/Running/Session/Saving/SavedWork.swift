@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import FileAccess
 import Lessons
 import Scenarios
 
@@ -41,6 +42,13 @@ struct SavedWork: Sendable {
   private(set) var answerSheets: [AnswerSheet] = []
   /// Whether they are kept for grading. If so, they alone say which tasks are solved.
   private(set) var keepsAnswers: Bool = false
+  var visits: SceneVisits = SceneVisits()
+  /// Where lessons are saved. Nil if they last only as long as the session, or if a class saves them.
+  private(set) var lessons: SavedLessons?
+  /// Those of the lessons that this session has opened.
+  private(set) var lessonFolders: [LessonFolder] = []
+  /// Changes whenever another timeline takes the place of the session's.
+  private(set) var timelineNumber: Int = 0
   /// Whether the timeline starts at a scene or a drill, and so lacks the inputs since power-on.
   private(set) var isLessonCluster: Bool = false
   /// The inputs between the origin and the timeline's own start.
@@ -55,13 +63,42 @@ struct SavedWork: Sendable {
 
   /// Takes over what belongs to the learner, and not to the cluster that is being left.
   mutating func succeed(_ earlier: SavedWork) {
-    progress = earlier.progress
-    answerSheets = earlier.answerSheets
-    keepsAnswers = earlier.keepsAnswers
+    takeLearner(from: earlier)
+    timelineNumber = earlier.timelineNumber + 1
     losses = earlier.losses + losses.filter { !earlier.losses.contains($0) }
   }
 
   // MARK: The learner
+
+  mutating func takeLearner(from other: SavedWork) {
+    progress = other.progress
+    answerSheets = other.answerSheets
+    keepsAnswers = other.keepsAnswers
+    visits = other.visits
+    lessons = other.lessons
+    lessonFolders = other.lessonFolders
+  }
+
+  mutating func saveLessons(in lessons: SavedLessons) { self.lessons = lessons }
+
+  /// Locks and reads a lesson's saved work. Nil if that has been done, or if there is no such place.
+  mutating func open(_ lesson: Lesson) throws(FileProblem) -> FoundWork? {
+    guard let lessons, folder(of: lesson) == nil else { return nil }
+    let found = try lessons.open(lesson, progress: progress)
+    lessonFolders.append(found.folder)
+    visits.add(found.visits)
+    guard let earlier = found.answers else { return found }
+    var sheet = sheet(for: lesson) ?? AnswerSheet(lesson)
+    sheet.join(earlier)
+    answerSheets.removeAll(where: sheet.isSameLesson)
+    answerSheets.append(sheet)
+    return found
+  }
+
+  func folder(of lesson: Lesson) -> LessonFolder? {
+    let key = lesson.keyOfWork
+    return lessonFolders.first { $0.keyOfWork == key }
+  }
 
   mutating func resume(_ progress: LessonProgress) { self.progress = progress }
 
@@ -72,12 +109,16 @@ struct SavedWork: Sendable {
 
   mutating func note(_ player: LessonPlayer) { progress.note(player) }
 
-  mutating func keep(_ sheet: AnswerSheet) { answerSheets.merge([sheet]) }
+  /// What a room is shown is nobody's answer.
+  mutating func keepAnswers(of player: LessonPlayer) {
+    if !player.lesson.isPresented { answerSheets.merge([player.answers]) }
+  }
 
-  /// Nil unless answers are kept.
+  /// Nil unless answers are kept for grading, or the lesson is saved.
   func sheet(for lesson: Lesson) -> AnswerSheet? {
+    guard keepsAnswers || lessons != nil, !lesson.isPresented else { return nil }
     let blank = AnswerSheet(lesson)
-    return keepsAnswers ? answerSheets.first(where: blank.isSameLesson) ?? blank : nil
+    return answerSheets.first(where: blank.isSameLesson) ?? blank
   }
 
   // MARK: Branches
@@ -112,10 +153,10 @@ struct SavedWork: Sendable {
     return text.text
   }
 
-  /// That of the current branch, without its future.
-  func recording(upTo timeline: Timeline) -> String {
+  /// That of a branch of the timeline with these inputs.
+  func recording(of inputs: [Timeline.Recorded], on timeline: Timeline) -> String {
     var text = BranchText(timeline.initialSpec)
-    text.catchUp(with: earlierInputs + timeline.inputs[..<timeline.seen])
+    text.catchUp(with: earlierInputs + inputs)
     return text.text
   }
 

@@ -10,10 +10,11 @@ public struct SessionFiles {
   public var drillResults: DrillResultsFile?
   public var drill: DrillPart?
   package var progress: ProgressPart?
-  public var lecture: LecturePart?
+  public var answers: AnswersFile?
+  public var lastLesson: LastLessonPart?
   public var cueWriter: CueWriter?
   private var recorder: SessionRecorder?
-  private var lessonFiles: LessonFilesPart? = LessonFilesPart()
+  private var lessons: LessonPart? = LessonPart()
   private var saver: Saver = Saver()
 
   public init() {}
@@ -22,7 +23,18 @@ public struct SessionFiles {
   public var isSaved: Bool { run?.isBegun == true && !saver.hasFailed(RunPart.self) }
 
   /// Whether `update` has to be called again soon, although nothing happens.
-  package var isIndexBehind: Bool { run?.isIndexBehind == true && !saver.hasFailed(RunPart.self) }
+  package var isIndexBehind: Bool {
+    run?.isIndexBehind == true && !saver.hasFailed(RunPart.self)
+      || lessons?.isIndexBehind == true && !saver.hasFailed(LessonPart.self)
+  }
+
+  package var isLessonSaved: Bool { lessons?.isBegun == true && !saver.hasFailed(LessonPart.self) }
+
+  /// While they are in a hurry, new inputs are only appended, and nothing waits for the disk.
+  package mutating func setHurry(_ isInHurry: Bool) {
+    run?.isInHurry = isInHurry
+    lessons?.isInHurry = isInHurry
+  }
 
   private var isDrillSaved: Bool { drill?.isBegun == true && !saver.hasFailed(DrillPart.self) }
   /// Whether work that should be in the state folder is not.
@@ -61,7 +73,7 @@ public struct SessionFiles {
     -> (text: String, isProblem: Bool)
   {
     guard !session.isLessonCluster else {
-      return ("a lesson or drill is not saved as a run; --answers keeps your work in it", true)
+      return ("a lesson or drill is not saved as a run, but always and by itself", true)
     }
     guard name.wholeMatch(of: /[\p{L}\p{N}][\p{L}\p{N}._-]{0,39}/) != nil else {
       return ("save NAME: up to 40 letters, digits, dots and hyphens", true)
@@ -78,7 +90,8 @@ public struct SessionFiles {
     cueWriter?.update(session)
     let own = session.outsideLesson
     let problems =
-      [saver.save(&run, of: own), saver.save(&drill, of: own)] + saveLesson(of: session)
+      [saver.save(&run, of: own), saver.save(&drill, of: own), saver.save(&answers, of: session)]
+      + saveLesson(of: session)
     let hasRun = isSaved
     let others = [
       drillResults?.update(own.drill?.results ?? []),
@@ -94,7 +107,13 @@ public struct SessionFiles {
     var notes = session.takeWrites(hasFailed: true).map(\.text)
     session.files.interruptDownloads(of: session.timeline)
     cueWriter?.update(nil)
+    let lostAnswers = saver.save(&answers, of: session, isFinal: true)
     notes += saveLesson(of: session, isFinal: true).compactMap(\.self)
+    if isLessonSaved, let player = session.lesson, !player.isOver, !player.lesson.isPresented,
+      let command = session.savedWork.lessons?.command(for: player.lesson)
+    {
+      notes.append("this lesson is saved; continue it with: " + command)
+    }
     var own = session.outsideLesson
     own.settleDrill()
     if let player: DrillPlayer = own.drill {
@@ -121,16 +140,19 @@ public struct SessionFiles {
     do throws(FileProblem) { try endRecording(session) } catch {
       return (notes + [unsaved].compactMap { $0 }, "the recording is incomplete: \(error)")
     }
-    return isRecorded ? (notes + [unsaved].compactMap { $0 }, nil) : (notes, unsaved)
+    guard isRecorded || lostAnswers != nil else { return (notes, unsaved) }
+    return (notes + [unsaved].compactMap { $0 }, lostAnswers)
   }
 
   private mutating func saveLesson(of session: ClusterSession, isFinal: Bool = false) -> [String?] {
     let hasSavedRun = isSaved
-    lecture?.hasSavedRun = hasSavedRun
+    let areAnswersSaved = !saver.hasFailed(AnswersFile.self)
+    lastLesson?.hasSavedRun = hasSavedRun
+    lessons?.areAnswersSaved = areAnswersSaved
     return [
-      saver.save(&lessonFiles, of: session, isFinal: isFinal),
+      saver.save(&lessons, of: session, isFinal: isFinal),
       saver.save(&progress, of: session, isFinal: isFinal),
-      saver.save(&lecture, of: session, isFinal: isFinal),
+      saver.save(&lastLesson, of: session, isFinal: isFinal),
     ]
   }
 

@@ -194,8 +194,6 @@ struct UserFiles: Sendable {
 
   // MARK: Saved work
 
-  mutating func keepLessonFiles(in homes: LessonHomes) { user?.lessonHomes = homes }
-
   mutating func savedHome(on timeline: Timeline) -> SavedHome {
     collect(from: timeline)
     return SavedHome(folder: startingFolder, files: home.files, used: home.used)

@@ -29,8 +29,6 @@ package struct UserMachine: Sendable {
   /// Where a file is copied before its first change, or before it is removed.
   let copies: PrivateFolder
   let written: WrittenFiles
-  /// Nil if a lesson's files last only as long as the session.
-  package var lessonHomes: LessonHomes?
   /// The files that a lesson has put into the home folder. They stand for no real ones.
   var apart: Set<String> = []
   var downloader: Downloader = Downloader()

@@ -43,10 +43,12 @@ package struct LessonStatus: Sendable, Equatable {
   package let hasOwnClusterWaiting: Bool
   /// Whether the scene is one in which the learner types commands.
   package let hasTerminal: Bool
+  /// How to hand the work in. Nil before the lesson's end, and if there is nothing to hand in.
+  package let handInAdvice: String?
 
   package init(
     play: Play, hasBeatsAhead: Bool, isShowingEffects: Bool, endings: [SceneEnding],
-    hasOwnClusterWaiting: Bool, hasTerminal: Bool
+    hasOwnClusterWaiting: Bool, hasTerminal: Bool, handInAdvice: String?
   ) {
     self.play = play
     self.hasBeatsAhead = hasBeatsAhead
@@ -54,6 +56,7 @@ package struct LessonStatus: Sendable, Equatable {
     self.endings = endings
     self.hasOwnClusterWaiting = hasOwnClusterWaiting
     self.hasTerminal = hasTerminal
+    self.handInAdvice = handInAdvice
   }
 
   package var isAtBeat: Bool { if case .beat = play { true } else { false } }

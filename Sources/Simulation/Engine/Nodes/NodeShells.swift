@@ -59,7 +59,9 @@ extension World {
     if mayReadLogs(event), host != workstation { software.writeLogs(on: host, in: &self) }
     guard var state = nodes[host] else { return }
     let time = hosts[host].clock.read(at: now)
-    let actions = reportingFileUses(on: host) { state.step(event, disks: &$0.volumeFiles, at: time) }
+    let actions = reportingFileUses(on: host) {
+      state.step(event, disks: &$0.volumeFiles, at: time)
+    }
     nodes[host] = state
     if let due = state.shells?.wakeTime {
       wakeNode(host, at: now + max(due - time.monotonic, .milliseconds(1)))

@@ -85,7 +85,20 @@ public struct AnswerSheet: Sendable {
     seed = lesson.seed
   }
 
+  /// The same answers, to a lesson whose file may have been renamed or moved.
+  package func moved(to lesson: Lesson) -> AnswerSheet {
+    var sheet = AnswerSheet(lesson)
+    sheet.scenes = scenes
+    return sheet
+  }
+
   package var lastScene: Int? { scenes.keys.max() }
+
+  /// Nil unless some of the scene's steps are done, and others are not.
+  func openSteps(in scene: Int) -> [StepProgress.Mark]? {
+    guard let attempt = scenes[scene]?.attempt, attempt.isSolved != true else { return nil }
+    return attempt.marks.isEmpty ? nil : attempt.marks
+  }
 
   public var hasPredictions: Bool { scenes.values.contains { $0.prediction != nil } }
 
@@ -164,6 +177,32 @@ public struct AnswerSheet: Sendable {
       scenes[index] = entry
     }
     return isChanged
+  }
+
+  /// Adds what the learner did before they named a file. Of two attempts, the better one stays.
+  package mutating func join(_ earlier: AnswerSheet) {
+    assert(isSameLesson(as: earlier), "answers belong to one lesson")
+    for (index, other) in earlier.scenes {
+      guard var entry = scenes[index] else {
+        scenes[index] = other
+        continue
+      }
+      if entry.prediction == nil {
+        entry.prediction = other.prediction
+        entry.option = other.option
+      }
+      let isSolved = entry.attempt?.isSolved == true
+      if !isSolved, let attempt = other.attempt,
+        attempt.isSolved == true || attempt.marks.count >= entry.attempt?.marks.count ?? 0
+      {
+        entry.attempt = attempt
+      }
+      if !isSolved {
+        entry.sawSolution = entry.sawSolution || other.sawSolution
+        entry.wrongTries = Array((entry.wrongTries + other.wrongTries).prefix(WrongTry.mostInScene))
+      }
+      scenes[index] = entry
+    }
   }
 
   public var text: String {

@@ -23,20 +23,31 @@ struct AttemptReplay {
       inputs += runner.inputs
       return
     }
-    let (start, events) = (world.now, world.events)
-    for (index, action) in attempt.actions.enumerated() {
-      world.reach(start + action.at, events: events + action.events)
-      give(action.input)
-      if case .files? = attempt.actions.dropFirst(index + 1).first?.input { continue }
+    let inputs = attempt.actions.map {
+      Timeline.Recorded(
+        at: world.now + $0.at, events: world.events + $0.events, input: $0.input, command: nil)
+    }
+    play(
+      inputs, until: world.now + attempt.duration, events: attempt.events.map { world.events + $0 })
+  }
+
+  mutating func play(_ inputs: [Timeline.Recorded], until end: Tick, events: UInt64?) {
+    for (index, recorded) in inputs.enumerated() {
+      world.advance(to: recorded)
+      give(recorded.input, like: recorded)
+      if case .files? = inputs.dropFirst(index + 1).first?.input { continue }
       denyWithheldFiles()
     }
-    world.reach(start + attempt.duration, events: attempt.events.map { events + $0 })
+    world.reach(end, events: events)
   }
 
   /// An input that this world refuses has had no effect before either.
-  private mutating func give(_ input: Input) {
+  private mutating func give(_ input: Input, like original: Timeline.Recorded? = nil) {
     do { _ = try world.applyAtomically(input) } catch { return }
-    inputs.append(Timeline.Recorded(at: world.now, events: world.events, input: input, command: nil))
+    var given = Timeline.Recorded(
+      at: world.now, events: world.events, input: input, command: original?.command)
+    given.action = original?.action
+    inputs.append(given)
   }
 
   /// A command would wait for ever for a file that the answers leave out, and hold up the next.

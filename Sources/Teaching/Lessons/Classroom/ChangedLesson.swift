@@ -1,3 +1,5 @@
+import Scenarios
+
 extension AnswerSheet {
   /// The answers, matched to a lesson that may have been edited since they were given.
   public struct Alignment: Sendable {
@@ -46,7 +48,43 @@ extension AnswerSheet {
 
 extension AnswerSheet.Entry {
   /// Whether the scene is marked as it was when it was answered.
-  fileprivate func fits(_ scene: Scene) -> Bool {
+  func fits(_ scene: Scene) -> Bool {
     scene.equivalentDigests.contains { $0 == digest }
+  }
+}
+
+/// Tells whether saved work is about a scene as it is now.
+package struct SceneIdentity: Codable, Equatable, Sendable {
+  private let title: String
+  private let digest: String
+  /// An edit of the lesson's cluster, or of an earlier scene, shows in how the scene opens.
+  private let eventsAtStart: UInt64
+  private let engineRevision: Int
+
+  package init(_ player: LessonPlayer) {
+    title = player.scene.title
+    digest = player.scene.digest
+    eventsAtStart = player.start.world.events
+    engineRevision = Recording.engineRevision
+  }
+
+  package var isOfThisEngine: Bool { engineRevision == Recording.engineRevision }
+
+  /// Whether the scene that the player has opened is as it was.
+  package func fits(_ player: LessonPlayer) -> Bool {
+    player.scene.equivalentDigests.contains(digest)
+      && (!isOfThisEngine || eventsAtStart == player.start.world.events)
+  }
+
+  /// Where the scene is now, even if it has been edited. Nil if it is gone.
+  package func index(in lesson: Lesson, formerly old: Int) -> Int? {
+    let nearest = lesson.scenes.indices.sorted { abs($0 - old) < abs($1 - old) }
+    let sameTitle = nearest.filter { lesson.scenes[$0].title == title }
+    // Scenes that have only words all have the same digest.
+    let tasks = nearest.filter { lesson.scenes[$0].task != nil }
+    let unchanged = (sameTitle + tasks).first {
+      lesson.scenes[$0].equivalentDigests.contains(digest)
+    }
+    return unchanged ?? sameTitle.first
   }
 }

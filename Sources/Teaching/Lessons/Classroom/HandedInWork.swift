@@ -5,7 +5,8 @@ import Engine
 import KubeAPI
 import Scenarios
 
-/// A learner's inputs as the teacher gets them: without the files that have played no part.
+/// Someone's inputs as others get them, in an answers file or with a cluster that a teacher hands out:
+/// without the files that have played no part.
 ///
 /// A file's text stays if a command that changed the cluster or another file has read it, or if the
 /// scene's checks name it. Of any other file, at most a name stays that the learner has typed. Each
@@ -54,11 +55,13 @@ struct HandedInWork {
 
   private static let home: String = LoginSettings.initial.directory
 
-  init(_ work: Timeline, in scene: Scene) {
+  init(_ work: Timeline, in scene: Scene?) {
     inputs = Array(work.inputs[..<work.seen])
-    let steps = scene.steps + scene.taskSteps.flatMap { [$0.checkpoint, $0.measures] }.compactMap(\.self)
-    checks = steps.map { $0.tree.json.text() }.joined()
-    let lines = inputs.contains(where: \.input.isShellLine) ? work.allActions.compactMap(Line.init) : []
+    let ofSteps = (scene?.taskSteps ?? []).flatMap { [$0.checkpoint, $0.measures] }
+    checks = ((scene?.steps ?? []) + ofSteps.compactMap(\.self)).map { $0.tree.json.text() }
+      .joined()
+    let lines =
+      inputs.contains(where: \.input.isShellLine) ? work.allActions.compactMap(Line.init) : []
     findUsedFiles(in: lines)
     typed = lines.filter { !$0.hasOnlyLooked }.map(\.text).joined(separator: "\n")
     let delivered = Set(inputs.flatMap(\.input.deliveredPaths))
@@ -69,6 +72,8 @@ struct HandedInWork {
         case .ssh(var login) where line.hasOnlyLooked:
           login.command = "true"
           replaceInput(index, by: .ssh(login))
+          inputs[index].action = nil
+          inputs[index].command = nil
         case .terminal(let id, .edited) where isOfOwnFile:
           replaceInput(index, by: .terminal(id, .edited(nil)))
         default: break
@@ -89,7 +94,9 @@ struct HandedInWork {
 
   private mutating func replaceInput(_ index: Int, by input: Input) {
     let old = inputs[index]
-    inputs[index] = Timeline.Recorded(at: old.at, events: old.events, input: input, command: nil)
+    inputs[index] = Timeline.Recorded(
+      at: old.at, events: old.events, input: input, command: old.command)
+    inputs[index].action = old.action
   }
 
   private func handedIn(_ input: Input) -> Input {
@@ -160,5 +167,17 @@ extension FileDelivery {
       case .download: downloads.append(Download(request.path, .declined))
       }
     }
+  }
+}
+
+extension Timeline {
+  /// Its inputs so far without the private files, and the number of deliveries at their end.
+  package var inputsForOthers: (inputs: [Recorded], events: UInt64) {
+    let own = Array(inputs[..<seen])
+    let hasFiles = own.contains { !$0.input.deliveredPaths.isEmpty }
+    guard hasFiles else { return (own, world.events) }
+    var replay = AttemptReplay(from: branchLog.keyframes[0].world)
+    replay.play(HandedInWork(self, in: nil).inputs, until: now, events: world.events)
+    return (replay.inputs, replay.world.events)
   }
 }

@@ -59,8 +59,11 @@ public struct LessonProgress: Sendable, Equatable {
   }
 
   public subscript(lesson: Lesson) -> Place? {
-    guard let key = latestKey(of: lesson), !foreignKeys.contains(key), var place = places[key]
-    else { return nil }
+    latestKey(of: lesson).map(foreignKeys.contains) == true ? nil : anyonesPlace(in: lesson)
+  }
+
+  private func anyonesPlace(in lesson: Lesson) -> Place? {
+    guard let key = latestKey(of: lesson), var place = places[key] else { return nil }
     // Earlier releases listed the scenes of several editions in another order.
     if let earlier = LessonIdentity(key: key), earlier.trail != nil || lesson.edition == 1 {
       place = LessonIdentity(lesson).following(place, in: earlier)
@@ -117,14 +120,12 @@ public struct LessonProgress: Sendable, Equatable {
   }
 
   public mutating func note(_ player: LessonPlayer) {
-    var place: Place = self[player.lesson] ?? Place()
-    // A lecturer leaves the summary on the screen, and does not turn the last page.
     guard !player.lesson.isPresented else { return }
-    let isLast = player.index == player.lesson.scenes.count - 1
-    let isOver = player.phase == .summary || isLast && !player.scene.summary.isEmpty
-    place.scene = isOver ? 0 : player.index
+    // What was solved on this account stays so, whoever plays now.
+    var place: Place = anyonesPlace(in: player.lesson) ?? Place()
+    place.scene = player.isOver ? 0 : player.index
     place.solved.formUnion(player.solved)
-    place.isFinished = place.isFinished || isOver
+    place.isFinished = place.isFinished || player.isOver
     let order = player.lesson.scenesByEdition
     let key = renewKey(of: player.lesson)
     foreignKeys.remove(key)

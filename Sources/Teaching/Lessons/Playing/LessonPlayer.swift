@@ -28,6 +28,10 @@ public struct LessonPlayer: Sendable {
   public private(set) var answers: AnswerSheet
   /// The scenes whose task the learner solved.
   public private(set) var solved: Set<Int> = []
+  /// Those of them for which the answers have the attempt that solved it. No later one replaces that.
+  private var graded: Set<Int> = []
+  /// How often a scene has been opened since the first.
+  package private(set) var openings: Int = 0
   /// How many of the task's hints the learner has asked for.
   public private(set) var hintsShown: Int = 0
   /// The learner's last attempt at this task, if it did not pass.
@@ -83,27 +87,36 @@ public struct LessonPlayer: Sendable {
   /// - Parameters:
   ///   - scene: nil for the scene that `progress` has reached.
   ///   - answers: earlier answers. They are replayed to find the tasks that are solved.
+  ///   - isHandedIn: false for the answers that Orrery keeps for itself. Their verdicts stand, and
+  ///     `progress` is this learner's.
   ///   - prepared: a loader of this lesson that has opened some scenes already.
   public init(
-    _ lesson: Lesson, scene: Int? = nil, answers: AnswerSheet? = nil,
+    _ lesson: Lesson, scene: Int? = nil, answers: AnswerSheet? = nil, isHandedIn: Bool = true,
     progress: LessonProgress.Place? = nil, prepared: SceneLoader? = nil
   ) throws(ManifestProblem) {
     var loader: SceneLoader = prepared ?? SceneLoader(lesson)
     let answers = answers?.aligned(to: lesson).sheet
     let tasks: [Int] = lesson.scenes.indices.filter { lesson.scenes[$0].task != nil }
-    var solved: Set<Int> = answers == nil ? progress?.solved.intersection(tasks) ?? [] : []
+    var graded: Set<Int> = []
     for index in tasks {
-      guard let attempt: AnswerSheet.Attempt = answers?.scenes[index]?.attempt else { continue }
-      var isSolved = attempt.standingVerdict
+      guard let entry = answers?.scenes[index], let attempt = entry.attempt else { continue }
+      let isTrusted = !isHandedIn && entry.fits(lesson.scenes[index])
+      var isSolved = isTrusted ? attempt.isSolved : attempt.standingVerdict
       if isSolved == nil { isSolved = try loader.grade(attempt, scene: index).outcome == .solved }
-      if isSolved == true { solved.insert(index) }
+      if isSolved == true { graded.insert(index) }
     }
     var reached: Int? = progress?.scene
-    // A new answers file belongs to a new learner, whoever used this account before.
-    if let answers { reached = answers.scenes.keys.max().map { reached ?? $0 } }
+    var solved: Set<Int> = graded
+    if let answers, isHandedIn {
+      // A new answers file belongs to a new learner, whoever used this account before.
+      reached = answers.lastScene.map { answers.openSteps(in: $0) == nil ? reached ?? $0 : $0 }
+    } else {
+      solved.formUnion(progress?.solved.intersection(tasks) ?? [])
+    }
     let resumed: Int = reached.flatMap { lesson.scenes.indices.contains($0) ? $0 : nil } ?? 0
     try self.init(loader, scene: scene ?? resumed)
     self.solved = solved
+    self.graded = graded
     if let answers { self.answers = answers }
   }
 
@@ -120,6 +133,12 @@ public struct LessonPlayer: Sendable {
 
   public var lesson: Lesson { loader.lesson }
   public var scene: Scene { lesson.scenes[index] }
+  /// Whether the answers have an attempt that solved this scene's task.
+  package var isGraded: Bool { graded.contains(index) }
+  /// A lecturer leaves the summary on the screen, and does not turn the last page.
+  package var isOver: Bool {
+    phase == .summary || index == lesson.scenes.count - 1 && !scene.summary.isEmpty
+  }
   /// The learner's attempt at a task did not pass.
   public var canRetry: Bool { phase == .result && submitted != nil && run?.passed == false }
 
@@ -190,7 +209,7 @@ public struct LessonPlayer: Sendable {
   public var isJudging: Bool { isSolving && (judge.trial != nil || reactionEnd != nil) }
 
   private func isOpen(on timeline: Timeline) -> Bool {
-    isSolving && !scene.hasSteps && !solved.contains(index) && hasActed(on: timeline)
+    isSolving && !scene.hasSteps && !isGraded && hasActed(on: timeline)
   }
 
   @_optimize(none)  // See `checkpoints`.
@@ -264,7 +283,7 @@ public struct LessonPlayer: Sendable {
   }
 
   private mutating func record(_ trial: TaskJudge.Trial) {
-    guard !solved.contains(index) else { return }
+    guard !isGraded else { return }
     answers.record(trial.work, on: scene, at: index, from: start.world)
     noteVerdict(isSolved: trial.run.passed)
     if trial.run.passed { inputsWhenSolved = trial.work.seen }
@@ -272,9 +291,11 @@ public struct LessonPlayer: Sendable {
 
   /// The attempt that first solves a task is the one that is stored.
   private mutating func noteVerdict(isSolved: Bool) {
-    guard !solved.contains(index) else { return }
+    guard !isGraded else { return }
     answers.record(isSolved: isSolved, at: index)
-    if isSolved { solved.insert(index) }
+    guard isSolved else { return }
+    graded.insert(index)
+    solved.insert(index)
   }
 
   /// Runs the scene on a copy of the work, as grading does.
@@ -292,7 +313,7 @@ public struct LessonPlayer: Sendable {
     // A scene that only looks has left no input of its own, so all that has happened is the learner's.
     if shown.passed, !verdict.passed, !scene.steps.contains(where: \.acts) {
       verdict = check(end)
-      if verdict.passed, !solved.contains(index) {
+      if verdict.passed, !isGraded {
         answers.record(end, on: scene, at: index, from: start.world)
       }
     }
@@ -322,7 +343,7 @@ public struct LessonPlayer: Sendable {
       moveToNextStep(on: timeline)
       return .right
     case .wrong(let feedback)?:
-      if !solved.contains(index) {
+      if !isGraded {
         answers.record(WrongTry(step: step, answer: answer), on: scene, at: index)
       }
       return .wrong(feedback: feedback)
@@ -342,6 +363,29 @@ public struct LessonPlayer: Sendable {
     if isAtResult { showResultOfSteps(on: timeline) }
   }
 
+  /// Takes saved steps, whose inputs the timeline has repeated.
+  package mutating func restoreSteps(
+    _ saved: [BranchID: [StepProgress.Mark]], on timeline: Timeline
+  ) {
+    guard isSolving, scene.hasSteps else { return }
+    progress?.restore(saved, on: timeline)
+    if hasActed(on: timeline) { moveToNextStep(on: timeline) }
+  }
+
+  /// The steps that the answers have of this scene, if it is half done there.
+  package var openStepsInAnswers: [StepProgress.Mark]? {
+    let fits = scene.hasSteps && answers.scenes[index]?.fits(scene) == true
+    return fits && !isGraded ? answers.openSteps(in: index) : nil
+  }
+
+  /// Goes on from those steps, in a scene that has just been opened.
+  package mutating func continueAnswers() -> Timeline? {
+    guard openStepsInAnswers != nil, let attempt = answers.scenes[index]?.attempt else {
+      return nil
+    }
+    return progress?.continuing(attempt)
+  }
+
   private mutating func moveToNextStep(on timeline: Timeline) {
     hintsShown = 0
     recordSteps(on: timeline)
@@ -349,7 +393,7 @@ public struct LessonPlayer: Sendable {
   }
 
   private mutating func recordSteps(on timeline: Timeline) {
-    guard let progress, !solved.contains(index), !timeline.isInPast else { return }
+    guard let progress, !isGraded, !timeline.isInPast else { return }
     answers.record(timeline, on: scene, at: index, from: start.world, marks: progress.marks)
     noteVerdict(isSolved: progress.isComplete)
   }
@@ -395,6 +439,7 @@ public struct LessonPlayer: Sendable {
   /// Opens a scene in its initial state.
   public mutating func open(_ scene: Int) throws(ManifestProblem) -> Timeline {
     start = try loader.open(scene)
+    openings += 1
     (index, phase, choice, run, submitted) = (scene, .intro, nil, nil, nil)
     (hintsShown, failedRun, showsSolution) = (0, nil, false)
     continuity = scene > 0 && self.scene.cluster != nil ? .isNew : .goesOn
@@ -513,13 +558,11 @@ public struct LessonPlayer: Sendable {
     undisturbedCheck = submitted.map(Mark.init)
     judge = TaskJudge()
     reactionEnd = nil
-    if !solved.contains(index) || answers.scenes[index] != nil {
-      answers.record(prediction: choice, on: scene, at: index)
-    }
+    answers.record(prediction: choice, on: scene, at: index)
     // Nothing that follows a correct attempt counts against it.
-    if withSolution, !solved.contains(index) {
+    if withSolution, !isGraded {
       answers.scenes[index]?.sawSolution = true
-    } else if !solved.contains(index) {
+    } else if !isGraded {
       answers.record(timeline, on: scene, at: index, from: start.world)
     }
     run = loader.script(index, from: start, on: timeline, withSolution: withSolution)

@@ -12,6 +12,8 @@ public struct StepProgress: Sendable {
     let inputs: Int
     /// As the learner typed it.
     public let finding: String?
+
+    package func isSameStep(as other: Mark) -> Bool { at == other.at && finding == other.finding }
   }
 
   public let steps: [TaskStep]
@@ -20,8 +22,9 @@ public struct StepProgress: Sendable {
   private var states: [ScriptState]
   /// The branch that the marks are on. Nil before the first look at a timeline.
   private var branch: BranchID?
-  /// What was done on the branches that have been left, such as by an undo.
-  private var elsewhere: [BranchID: (marks: [Mark], states: [ScriptState])] = [:]
+  /// What was done on the branches that have been left, such as by an undo. Marks that were saved
+  /// have no states until they have been judged again.
+  private var elsewhere: [BranchID: (marks: [Mark], states: [ScriptState]?)] = [:]
   private let scene: Scene
   @Shared private var start: World
 
@@ -40,9 +43,55 @@ public struct StepProgress: Sendable {
   init(of scene: Scene, from position: SceneLoader.Position, replaying attempt: AnswerSheet.Attempt)
   {
     self.init(of: scene, from: position)
-    var world = position.world
-    for mark in attempt.marks.prefix(steps.count) {
-      world = attempt.part(from: marks.last, to: mark).replay(from: world)
+    _ = replayMarks(of: attempt)
+  }
+
+  /// Plays an attempt up to its last mark, or to the first that does not hold.
+  private mutating func replayMarks(of attempt: AnswerSheet.Attempt) -> (AttemptReplay, last: Mark?)
+  {
+    assert(marks.isEmpty, "an attempt begins with its scene")
+    var replay = AttemptReplay(from: start)
+    var last: Mark?
+    for stored in attempt.marks.prefix(steps.count) {
+      replay.play(attempt.part(from: last, to: stored))
+      last = stored
+      guard case .done(let state) = verdict(in: replay.world, answer: stored.finding) else { break }
+      add(mark(in: replay.world, inputs: replay.inputs.count, finding: stored.finding), state)
+    }
+    return (replay, last)
+  }
+
+  /// Takes the marks of an attempt, and returns the cluster as the learner has left it.
+  mutating func continuing(_ attempt: AnswerSheet.Attempt) -> Timeline {
+    var (replay, last) = replayMarks(of: attempt)
+    let end = Mark(
+      at: attempt.duration, events: attempt.events ?? 0, inputs: attempt.actions.count, finding: nil
+    )
+    replay.play(attempt.part(from: last, to: end))
+    return replay.timeline(from: start)
+  }
+
+  package var marksByBranch: [BranchID: [Mark]] {
+    var all = elsewhere.mapValues(\.marks)
+    all[branch ?? 0] = marks
+    return all.filter { !$0.value.isEmpty }
+  }
+
+  /// Takes saved marks, on a timeline that has repeated their inputs.
+  mutating func restore(_ saved: [BranchID: [Mark]], on timeline: Timeline) {
+    elsewhere = saved.mapValues { ($0, nil) }
+    branch = timeline.branchID
+    judgeAgain(saved[timeline.branchID] ?? [], on: timeline)
+  }
+
+  /// Takes these marks in place of its own, up to the first that does not hold.
+  private mutating func judgeAgain(_ saved: [Mark], on timeline: Timeline) {
+    marks = []
+    states = [states[0]]
+    for mark in saved.prefix(steps.count) {
+      guard (0...timeline.inputs.count).contains(mark.inputs) else { return }
+      let world = timeline.world(
+        afterInputs: mark.inputs, at: start.now + mark.at, events: start.events + mark.events)
       guard case .done(let state) = verdict(in: world, answer: mark.finding) else { return }
       add(mark, state)
     }
@@ -80,7 +129,8 @@ public struct StepProgress: Sendable {
   /// Ticks the current step off if it is done.
   mutating func judge(_ timeline: Timeline, answer: String? = nil) -> TaskStep.Verdict {
     let verdict = verdict(in: timeline.world, answer: answer)
-    if case .done(let state) = verdict { add(mark(at: timeline, finding: answer), state) }
+    guard case .done(let state) = verdict else { return verdict }
+    add(mark(in: timeline.world, inputs: timeline.seen, finding: answer), state)
     return verdict
   }
 
@@ -88,7 +138,11 @@ public struct StepProgress: Sendable {
   mutating func follow(_ timeline: Timeline) {
     if let branch, branch != timeline.branchID {
       elsewhere[branch] = (marks, states)
-      if let kept = elsewhere[timeline.branchID] { (marks, states) = kept }
+      switch elsewhere[timeline.branchID] {
+      case (let kept, let judged?)?: (marks, states) = (kept, judged)
+      case (let saved, nil)?: judgeAgain(saved, on: timeline)
+      case nil: break
+      }
     }
     branch = timeline.branchID
     if !timeline.isInPast { forgetMarks(after: timeline) }
@@ -96,7 +150,7 @@ public struct StepProgress: Sendable {
 
   /// Takes back the marks that lie in the timeline's future.
   mutating func forgetMarks(after timeline: Timeline) {
-    let present = mark(at: timeline, finding: nil)
+    let present = mark(in: timeline.world, inputs: timeline.seen, finding: nil)
     while let last = marks.last, last.inputs > present.inputs || last.at > present.at {
       marks.removeLast()
       states.removeLast()
@@ -111,17 +165,39 @@ public struct StepProgress: Sendable {
     return current.verdict(in: world, state, answer: answer)
   }
 
-  private func mark(at timeline: Timeline, finding: String?) -> Mark {
-    let events = timeline.world.events
-    return Mark(
-      at: max(timeline.now - start.now, .zero), events: events - min(events, start.events),
-      inputs: timeline.seen, finding: finding)
+  private func mark(in world: World, inputs: Int, finding: String?) -> Mark {
+    Mark(
+      at: max(world.now - start.now, .zero), events: world.events - min(world.events, start.events),
+      inputs: inputs, finding: finding)
   }
 
   private mutating func add(_ mark: Mark, _ state: ScriptState) {
     assert(!isComplete, "there is no step left to tick off")
     marks.append(mark)
     states.append(state)
+  }
+}
+
+extension StepProgress.Mark: Codable {
+  private enum CodingKeys: String, CodingKey { case at, events, inputs, finding }
+
+  /// Far beyond any real time or count, and safe to add to one.
+  private static let largest: UInt64 = 1 << 50
+
+  public init(from decoder: any Decoder) throws {
+    let fields = try decoder.container(keyedBy: CodingKeys.self)
+    at = .microseconds(Int(min(try fields.decode(UInt64.self, forKey: .at), Self.largest)))
+    events = min(try fields.decode(UInt64.self, forKey: .events), Self.largest)
+    inputs = try fields.decode(Int.self, forKey: .inputs)
+    finding = try fields.decodeIfPresent(String.self, forKey: .finding)
+  }
+
+  public func encode(to encoder: any Encoder) throws {
+    var fields = encoder.container(keyedBy: CodingKeys.self)
+    try fields.encode(at.microseconds, forKey: .at)
+    try fields.encode(events, forKey: .events)
+    try fields.encode(inputs, forKey: .inputs)
+    try fields.encodeIfPresent(finding, forKey: .finding)
   }
 }
 

@@ -70,7 +70,6 @@ public struct DashboardLoop {
   var analysis: Analysis?
   /// Why's tests that run in the background.
   var investigations: [Investigation] = []
-  public var answers: AnswersFile?
   /// Receives a message that names the recording files, to be printed if the program crashes.
   public var noteFiles: (@Sendable (String) -> Void)? {
     didSet { updateCrashNote() }
@@ -189,7 +188,7 @@ public struct DashboardLoop {
 
   /// Finishes the recording and the answers file. Returns an error message if that fails.
   public mutating func finish() -> String? {
-    files.finish(session).error ?? answers?.update([])
+    files.finish(session).error
   }
 
   /// What `turn` does, for tests and tools that have no terminal. Returns the frame.
@@ -293,9 +292,9 @@ public struct DashboardLoop {
     let wasBooting: Bool = session.isBooting
     let wasOnlyLookingAhead = isOnlyLookingAhead
     // The frame that answers a key does not wait for the disk.
-    files.run?.isInHurry = !keys.isEmpty
+    files.setHurry(!keys.isEmpty)
     let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
-    files.run?.isInHurry = false
+    files.setHurry(false)
     // A frame would show nothing new, and take the copy's time.
     if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
     let mayWait = state.isBusy || hasClientWaiting || isFramePutOff || state.isMarkTravelling

@@ -178,7 +178,7 @@ extension DashboardLoop {
     let paths = [files.recordingPath, cast?.growingPath].compactMap { $0 }
     noteFiles?(
       paths.isEmpty
-        ? files.isSaved
+        ? files.isSaved || files.isLessonSaved
           ? "`orrery --resume` continues this run" : "nothing was recorded (`--record FILE` does)"
         : "your session so far is saved in \(paths.joined(separator: " and "))")
   }
@@ -196,17 +196,15 @@ extension DashboardLoop {
   @discardableResult
   mutating func updateOutputFiles(_ buffer: CellBuffer?, now: UInt64) -> Bool {
     settleDraft()
-    let wasSaved = files.isSaved
+    let wasSaved = files.isSaved || files.isLessonSaved
     if let place = app.runPlace { files.run?.place = place }
     var problem = files.update(session)
-    if files.isSaved != wasSaved { updateCrashNote() }
+    if (files.isSaved || files.isLessonSaved) != wasSaved { updateCrashNote() }
     if state.isUnsaved != files.hasFailed { state.isUnsaved = files.hasFailed }
     if state.history != savedHistory {
       savedHistory = state.history
       saveHistory?(savedHistory)
     }
-    let sheets = session.answers
-    if let other: String = answers?.update(sheets) { problem = other }
     if let buffer, cast != nil {
       let covered = keepingFrame { $0.covered(buffer) }
       if let other = cast?.add(covered, now: now) { problem = other }

@@ -60,7 +60,7 @@ struct LessonBanner {
       Narration(
         player, choice: choice, on: context.timeline, columns: min(width, StageView.widest) - 2,
         rows: isStaged && !isSlide && player.phase == .running ? min(most, Self.stageRows) : most,
-        caption: caption, beat: beat,
+        caption: caption, beat: beat, handInAdvice: context.status.activity.lesson?.handInAdvice,
         glyphs: context.geometry.alphabet == .ascii ? .ascii : .unicode)
     }
     let own: Narration = narration(player.choice)

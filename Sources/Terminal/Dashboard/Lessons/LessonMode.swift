@@ -237,8 +237,18 @@ struct LessonMode: Mode {
       LayerKey(
         .reserved([.ctrl("x")]), "Play the solution", if: hasNoMore,
         hint: isShown ? ModeHint("Solution") : nil
-      ) { mode, _ in mode.proceed(.showSolution) },
+      ) { mode, _ in
+        guard lesson.lesson.isPresented else { return [.confirm(Self.solutionQuestion(lesson))] }
+        return mode.proceed(.showSolution)
+      },
     ]
+  }
+
+  private static func solutionQuestion(_ lesson: LessonPlayer) -> Question {
+    let mark = lesson.isGraded ? "" : " Your answers will say that you saw it."
+    return Question(
+      title: "Play the solution?", text: "Undo brings your own work back." + mark,
+      refusal: "the solution was not played", command: .lesson(.showSolution))
   }
 
   private func strayLetters(_ lesson: LessonPlayer, _ context: LayerContext) -> LayerKey<Self> {

@@ -31,13 +31,16 @@ struct Narration {
   /// - Parameter caption: the step that is playing, if it is told here and not under the picture.
   init(
     _ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int,
-    caption: String? = nil, beat: Storyboard.Panel? = nil, glyphs: Glyphs = .unicode
+    caption: String? = nil, beat: Storyboard.Panel? = nil, handInAdvice: String? = nil,
+    glyphs: Glyphs = .unicode
   ) {
     self.glyphs = glyphs
     self.columns = columns
     switch (player.phase, player.run) {
     case (.summary, _):
-      let heading = wrap("End of the lesson. \(player.lesson.score(of: player))", .title)
+      let heading =
+        wrap("End of the lesson. \(player.lesson.score(of: player))", .title)
+        + wrap(handInAdvice ?? "", .info)
       guard player.scene.summary.isEmpty else {
         blocks = [heading + table(player.scene.summary) { _ in true }]
         break

@@ -37,7 +37,7 @@ extension Desk {
       App(options, session: work.session(options.session)), depth: .trueColor, isAscii: false)
     loop.edit {
       $0.session.set(.machine(user))
-      $0.resume(work.place, lecture: nil)
+      if let place = work.place { $0.resume(place) }
     }
     frame()
     withExtendedLifetime(home) {}
@@ -377,22 +377,22 @@ struct UndoTests {
   @Test(.enabled(if: Repository.playsLongTests)) func theLectureComesBackAtItsBeat() throws {
     let home = try TemporaryFolder()
     let folder = PrivateFolder(home.url.path)
-    var saver = LecturePart(in: folder)
     var desk = Desk()
+    desk.loop.files.lastLesson = LastLessonPart(in: folder)
+    desk.loop.edit { $0.session.set(.savedLessons(SavedLessons(in: folder))) }
     desk.command("lesson architecture")
     #expect(desk.text.contains("Press P and Enter to return"), "\(desk.text)")
     while desk.state.lesson?.index != 1 || desk.session.beat?.number != 2 {
       desk.press("page-down")
     }
-    try saver.save(desk.session, isFinal: false)
-    var resumed = Desk()
-    resumed.loop.edit { $0.resume(nil, lecture: LecturePlace(in: folder)) }
+    desk.loop.updateOutputFiles(nil, now: 0)
+    desk = Desk()
+    var resumed = try Desk(resumingLessonIn: folder)
     #expect(resumed.state.lesson?.index == 1 && resumed.session.beat?.number == 2)
     resumed.press("P enter")
     #expect(resumed.state.lesson == nil && resumed.state.observation.pods.readyCount == 8)
-    desk.command("lesson off")
-    try saver.save(desk.session, isFinal: false)
-    #expect(LecturePlace(in: folder) == nil)
+    resumed.loop.updateOutputFiles(nil, now: 0)
+    #expect(LastLesson(in: folder) == nil)
     withExtendedLifetime(home) {}
   }
 
@@ -405,8 +405,7 @@ struct UndoTests {
     let folder = PrivateFolder(home.url.path)
     let place = #"{"lesson":"architecture3","scene":\#(scene),"beat":\#(beat)}"#
     try folder.write(place, as: "lecture.json")
-    var desk = Desk()
-    desk.loop.edit { $0.resume(nil, lecture: LecturePlace(in: folder)) }
+    let desk = try Desk(resumingLessonIn: folder)
     #expect(desk.session.beat?.panel.caption.contains(words) == true, "\(desk.text)")
     withExtendedLifetime(home) {}
   }
@@ -423,5 +422,18 @@ struct UndoTests {
     #expect(desk.session.isOnDetour)
     desk.press("backspace")
     #expect(!desk.session.isOnDetour && desk.session.beat?.number == beat)
+  }
+}
+
+extension Desk {
+  /// What `orrery --resume` opens after the user has left in a lesson.
+  fileprivate init(resumingLessonIn state: PrivateFolder) throws {
+    self.init()
+    let last = try #require(LastLesson(in: state))
+    loop.files.lastLesson = LastLessonPart(in: state)
+    loop.edit { $0.session.set(.savedLessons(SavedLessons(in: state))) }
+    let start = try session.start(of: last.load { _ in }, at: last.place)
+    loop.edit { $0.resume(last, at: start) }
+    loop.updateOutputFiles(nil, now: 0)
   }
 }

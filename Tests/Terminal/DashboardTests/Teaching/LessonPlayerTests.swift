@@ -23,7 +23,7 @@ extension Desk {
 
   fileprivate mutating func runScene() {
     while state.lesson?.hasHintsLeft == true { press("ctrl-g") }
-    press(state.lesson?.isSolving == true ? "ctrl-x" : "page-down")
+    press(state.lesson?.isSolving == true ? "ctrl-x y" : "page-down")
     if state.lesson?.phase == .running { press("page-down") }
   }
 

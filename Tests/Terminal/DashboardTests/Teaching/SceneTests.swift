@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import FileAccess
 import Foundation
 import Lessons
 import StoryPlayback
@@ -132,6 +133,8 @@ import Testing
     desk.press("esc ctrl-x")
     #expect(desk.text.contains("Hint 1: Stop two.") && desk.state.lesson?.isSolving == true)
     desk.press("ctrl-x")
+    #expect(desk.text.contains("Play the solution?") && desk.state.lesson?.showsSolution == false)
+    desk.press("y")
     #expect(desk.state.lesson?.showsSolution == true)
   }
 
@@ -140,13 +143,14 @@ import Testing
     defer { try? FileManager.default.removeItem(at: folder) }
     let path = folder.path + "/answers.yaml"
     var desk = try desk(scene: 1)
-    desk.loop.answers = try AnswersFile(path, for: lesson())
+    desk.loop.files.answers = try AnswersFile(path, for: lesson())
     desk.command("lesson L06")
     desk.press("b page-down")
     desk.loop.updateOutputFiles(nil, now: 0)
     let second = try LessonLibrary.load("L06")
-    #expect(
-      try AnswersFile(path, for: lesson()).sheet(for: second)?.rightPredictions(in: second) == 1)
+    let sheets = try AnswerSheet.all(bytes: InputFile.read(path), file: path)
+    #expect(sheets.map(\.lessonID).last == "L06" && sheets.count == 2)
+    #expect(sheets.last?.rightPredictions(in: second) == 1)
   }
 
   @Test func theGatewayStaysOpenThroughALesson() {

@@ -41,7 +41,7 @@ import Testing
     var desk = try desk(at: scene)
     var all = [picture(desk)]
     while desk.state.lesson?.hasHintsLeft == true { desk.press("ctrl-g") }
-    desk.press(desk.state.lesson?.isSolving == true ? "ctrl-x" : "page-down")
+    desk.press(desk.state.lesson?.isSolving == true ? "ctrl-x y" : "page-down")
     for _ in 0..<500 where desk.state.lesson?.phase == .running {
       desk.sleep(microseconds: 400_000)
       desk.frame()
