@@ -145,31 +145,3 @@ import Testing
     #expect(desk.state.effects.contains(.quit))
   }
 }
-
-extension Desk {
-  fileprivate var currentStep: TaskStep? { session.lesson?.progress?.current }
-  fileprivate var stepsDone: Int { session.lesson?.progress?.marks.count ?? 0 }
-
-  /// Types a line, and waits until it has ended.
-  fileprivate mutating func submit(_ line: String) {
-    frame(keys: line.unicodeScalars.map(Key.char) + [.enter])
-    for _ in 0..<4 { frame() }
-    for _ in 0..<300 where session.isOnSteps && !session.onlyAwaitsLearner && session.isRunning {
-      frame()
-    }
-  }
-
-  fileprivate mutating func typeCommands(of step: TaskStep) {
-    let done = stepsDone
-    for command in step.commands { submit(session.lesson?.figures.fill(command) ?? "") }
-    guard stepsDone == done, session.lesson?.progress?.shortfall(in: state.timeline.world) != nil
-    else { return }
-    press("page-down")
-  }
-
-  fileprivate func finding(of step: TaskStep) -> String {
-    guard let state = session.lesson?.progress?.state else { return "" }
-    return step.measuring(self.state.timeline.world, state).figures.fill(
-      step.finding?.accepted[0] ?? "")
-  }
-}
