@@ -18,6 +18,41 @@ struct CanaryTests {
     try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aBuiltInLessonPassesNoCanaryOn() throws {
+    let story = Story(
+      name: "canary",
+      text: "# Canaries\nsize 120 36\nrun lesson lab --answers $DIR/a.yaml --cast $DIR/lab.cast\n")
+    let session = try #require(try StorySession(story))
+    let folder = session.folder
+    let manifest =
+      "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {b: \(Self.secret)}}"
+    try FileManager.default.createDirectory(
+      at: folder.url.appending(path: "own"), withIntermediateDirectories: true)
+    for (name, text) in [
+      ("secret.yaml", manifest), ("own/CanaryInAName.pdf", "x"), ("own/diary.txt", Self.searched),
+    ] {
+      _ = try folder.write(name, Data((text + "\n").utf8))
+    }
+    try #require(session.wait { $0.place(of: "Step 1 of 3") != nil })
+    for (line, answer) in [
+      ("ls @own", "CanaryInAName"), ("cat @own/*.txt", Self.searched),
+      ("kubectl apply -f @secret.yaml", "secret/a created"), ("cat @secret.yaml", Self.secret),
+      (":export @lab.txt", "written"), ("answer 3", "Step 2 of 3"),
+    ] {
+      session.type(line.replacing("@", with: folder.url.path + "/") + "\r")
+      try #require(session.wait { $0.place(of: answer) != nil }, "\(line): \(session.text)")
+      session.settle()
+    }
+    session.type("quit\r")
+    try #require(session.waitForEnd(seconds: 60))
+    let answers = folder.read("a.yaml")
+    #expect(answers.contains("finding") && !answers.contains("CanaryInAName"))
+    #expect(!answers.contains(Self.searched) && !answers.contains("diary"))
+    for name in ["lab.txt", "lab.cast"] {
+      #expect(folder.read(name).contains("stringData") && !folder.read(name).contains(Self.secret))
+    }
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func aCanaryIsOnlyInPrivateFiles() throws {
     let story = Story(
       name: "canary",
