@@ -124,8 +124,8 @@ check_lecture() {
   dashboard 'lecture, prediction' desk --resume
   await '\bdb\b' && {
     t send-keys NPage
-    for _ in $(seq 100); do grep -qE '"beat" *: *1\b' state/orrery/lecture.json || break; sleep 0.2; done
-    cp state/orrery/lecture.json out; has '"choice" *: *0\b'; lacks '"beat" *: *1\b'
+    eventually grep -qsrE --include=lesson.json '"beat" *: *4\b' state/orrery
+    cat state/orrery/lesson-work/*/lesson.json >out; has '"choice" *: *0\b'
   }; close
   dashboard 'lecture, scene and files' desk 'lesson architecture'
   await 'disk=ssd' && holds /opt/note.txt lecture-note; close

@@ -21,7 +21,7 @@ trap : PIPE
 fail() { echo "wrong: $what: $1"; wrong=1; }
 open() { what=$1; shift; "$@" >out 2>&1 || fail "exit code $?"; }
 has() { for text; do grep -qE -- "$text" out || fail "no \"$text\""; done; }
-lacks() { ! grep -qE -- "$1" out || fail "found \"$1\""; }
+lacks() { for text; do ! grep -qE -- "$text" out || fail "found \"$text\""; done; }
 
 # typed FOLDER ARGUMENTS LINE...
 typed() {
