@@ -25,8 +25,9 @@ struct ResilienceTests {
 
     kill(try #require(served.seats.first), SIGKILL)
     try ada.hear("Your cluster stopped")
-    try ada.type("get configmaps -o name")
-    try ada.see("configmap/kept")
+    // Her write may have been saved while it was still on its way.
+    try ada.type("wait --for=create configmap/kept")
+    try ada.see("configmap/kept condition met")
     // Her write has left the script, and the way back has survived too.
     try ada.press("esc", "page-down")
     try ada.see("Predicted: b")

@@ -62,6 +62,8 @@ package struct SavedCluster: Codable, Equatable, Sendable {
     var forkedAt: UInt64 = 0
     var end: UInt64
     var events: UInt64?
+    /// How many inputs it had, if they are in a journal.
+    var inputs: Int?
     package var origin: Origin?
     var recording: String
   }
@@ -184,8 +186,8 @@ extension ClusterSession {
       forkedAt: max(branch.forkedAt, world.now.microseconds), end: branch.end
     ).branch
     // After a crash, a journal may be ahead of its index, and its last input needs a moment to act.
-    let isAhead = run.notice == nil && run.end > saved.end
-    let end = isAhead ? run.end + .seconds(1) : max(saved.end, run.end, world.now)
+    let isAhead = run.notice == nil && run.inputs.count > branch.inputs ?? .max
+    let end = max(saved.end, isAhead ? run.end + .seconds(1) : run.end, world.now)
     let stored = StoredBranch(
       saved: saved, start: world, inputs: run.inputs, end: end,
       events: run.notice == nil && !isAhead ? branch.events : nil)

@@ -72,6 +72,9 @@ private struct LessonWriter {
       try saveHome(of: session, isFinal: pace == .final)
       if visit.outline.cluster.branches.isEmpty { open = nil } else { try append(session) }
       visit.journalName = open?.file.name ?? Journal.file
+      for (index, branch) in visit.outline.cluster.branches.enumerated() {
+        visit.outline.cluster.branches[index].inputs = open?.file.journal.count(of: branch.id)
+      }
       visits.append(visit)
     }
     try save(LessonIndex(owner: place.owner, visits: visits), isFinal: pace == .final)
@@ -154,6 +157,7 @@ extension SceneVisit {
     for index in visit.outline.cluster.branches.indices {
       visit.outline.cluster.branches[index].end = 0
       visit.outline.cluster.branches[index].events = nil
+      visit.outline.cluster.branches[index].inputs = nil
     }
     return visit
   }
