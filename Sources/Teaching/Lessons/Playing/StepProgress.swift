@@ -79,7 +79,9 @@ public struct StepProgress: Sendable {
 
   /// Takes saved marks, on a timeline that has repeated their inputs.
   mutating func restore(_ saved: [BranchID: [Mark]], on timeline: Timeline) {
-    elsewhere = saved.mapValues { ($0, nil) }
+    // A new branch may get the number of one that was dropped, and must not get its marks.
+    let existing = Set(timeline.branches.map(\.id))
+    elsewhere = saved.filter { existing.contains($0.key) }.mapValues { ($0, nil) }
     branch = timeline.branchID
     judgeAgain(saved[timeline.branchID] ?? [], on: timeline)
   }

@@ -61,6 +61,19 @@ import Testing
     #expect(SavedRun.all(in: account.state).isEmpty)
   }
 
+  @Test func aNewBranchHasNoMarksOfOneThatRedoHasDropped() throws {
+    do {
+      var desk = try open()
+      desk.work("kubectl create configmap note", "kubectl create configmap other", "answer 2")
+      desk.work("undo")
+      try #require(desk.stepsDone == 1)
+      desk.work("redo")
+    }
+    var desk = try open()
+    desk.work("kubectl create configmap mistake", "undo")
+    #expect(desk.stepsDone == 2, "\(desk.text)")
+  }
+
   @Test func whatWasUndoneComesBackAfterAKill() throws {
     try doTwoSteps(then: "undo")
     var desk = try open()

@@ -99,7 +99,9 @@ import Testing
         desk?.work("ls", "cat diary.txt", "cat own.yaml | kubectl apply -f -", "apply -f own.yaml")
       case .undo, .otherScene, .privateFiles: break
       }
-      if stepsDone != done { faults.append("\(mishap): \(stepsDone) steps in place of \(done)") }
+      if stepsDone != done {
+        faults.append("\(mishap): \(stepsDone) steps in place of \(done)\n\(desk?.text ?? "")")
+      }
       try compareGrade()
     }
 
