@@ -29,8 +29,10 @@ package struct Situation: Sendable {
   }
 
   /// A converged cluster with one application. Most take turns, as a dashboard's does.
-  package static func shop(seed: UInt64) throws -> World {
-    var spec = ClusterSpec(masters: seed % 5 == 0 ? 1 : 3, workers: 3, zones: 3, seed: seed)
+  package static func shop(seed: UInt64, etcd: ClusterSpec.EtcdTopology = .stacked) throws -> World
+  {
+    var spec = ClusterSpec(
+      masters: seed % 5 == 0 ? 1 : 3, workers: 3, zones: 3, etcd: etcd, seed: seed)
     spec.takesTurns = seed % 7 != 4
     var world = World(spec)
     world.installSoftware()
