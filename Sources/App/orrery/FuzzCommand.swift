@@ -27,6 +27,7 @@ struct FuzzCommand: ParsableCommand {
   @Flag(
     help: "Instead, play faults, failing workloads and drills on the screen, and check its words.")
   var screens: Bool = false
+  @Flag(help: "With --screens, only read the drawn text of random stories.") var text: Bool = false
   @Option(
     help:
       "Instead, make random edits in an application, and check their steps, pictures or lessons.")
@@ -52,6 +53,7 @@ struct FuzzCommand: ParsableCommand {
       throw ValidationError("expected --stories without --screens and --reasons")
     }
     guard stories != nil || !verbose else { throw ValidationError("--verbose needs --stories") }
+    guard screens || !text else { throw ValidationError("--text needs --screens") }
     guard seeds > 0 else { throw ValidationError("--seeds \(seeds): expected 1 or more") }
     guard !seed.addingReportingOverflow(UInt64(seeds - 1)).overflow else {
       throw ValidationError("--seeds \(seeds): there are not so many from \(seed) on")
@@ -69,6 +71,33 @@ struct FuzzCommand: ParsableCommand {
   }
 
   private func sweepScreens() throws {
+    let failures = (text ? 0 : countFalseClaims()) + countContradictions()
+    if failures > 0 { throw ExitCode(3) }
+  }
+
+  private func countContradictions() -> Int {
+    var breaches: [TextSweep.Breach] = []
+    var failures = 0
+    Parallel.map(count: seeds, threads: threads.count) { [seed] index in
+      Result { try TextSweepResult(seed: seed + UInt64(index)) }
+    } deliver: { outcome in
+      switch outcome {
+      case .failure(let error):
+        failures += 1
+        say("FAILED to set up a story: \(error)")
+      case .success(let result):
+        say(result.text)
+        for breach in result.breaches { say(breach.screen) }
+        breaches += result.breaches
+      }
+    }
+    for rule in TextSweep.Rule.allCases {
+      say("\(rule.rawValue): \(breaches.count { $0.rule == rule }) of \(seeds) stories")
+    }
+    return failures + breaches.count
+  }
+
+  private func countFalseClaims() -> Int {
     var failures = 0
     Parallel.map(count: seeds, threads: threads.count) { [seed] in
       SweepResult(seed: seed + UInt64($0))
@@ -78,7 +107,7 @@ struct FuzzCommand: ParsableCommand {
       failures += 1
       say(first.screen)
     }
-    if failures > 0 { throw ExitCode(3) }
+    return failures
   }
 
   private func checkStories() throws {

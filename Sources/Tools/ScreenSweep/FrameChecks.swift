@@ -25,10 +25,7 @@ package struct FrameChecks {
 
   /// The story is played once, and drawn at every size. Returns the first failure at each.
   package static func failures(of story: GeneratedStory, seed: UInt64) -> [String] {
-    var options = App.Options()
-    options.world = story.timeline.world
-    options.isPaused = true
-    var loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
+    var loop = DashboardLoop(pausedOn: story.timeline.world)
     loop.replay(story.timeline, from: story.begin)
     var checks = sizes.map { FrameChecks(size: $0) }
     var shown: Step?

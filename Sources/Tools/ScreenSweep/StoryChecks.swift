@@ -143,7 +143,7 @@ extension Step.Kind {
 
 extension ScreenFrame {
   /// The drawn text after a label in the left margin.
-  fileprivate func line(labelled label: String) -> String? {
+  func line(labelled label: String) -> String? {
     let rows = buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false)
     guard let first = rows.firstIndex(where: { $0.hasPrefix(" \(label) ") }) else { return nil }
     let wrapped = rows[(first + 1)...].prefix(1).filter { $0.prefixMatch(of: /\ {7}\S/) != nil }

@@ -1,0 +1,52 @@
+import Basics
+
+/// A duration of something that goes on must keep up with the clock.
+enum DurationRule {
+  private struct Duration {
+    let seconds: Int
+    /// That of its smallest unit, by which it may lag.
+    let precision: Int
+
+    init?(_ text: Substring) {
+      let units: [Substring: Int] = ["h": 3_600, "m": 60, "s": 1]
+      let parts = text.matches(of: /(\d+)(?:\.\d+)?([hms])/).map {
+        (count: Int($0.1) ?? 0, unit: units[$0.2] ?? 1)
+      }
+      guard let smallest = parts.last else { return nil }
+      seconds = parts.reduce(0) { $0 + $1.count * $1.unit }
+      precision = smallest.unit
+    }
+  }
+
+  /// One that has become shorter belongs to something new.
+  static func breaches(from earlier: DrawnScreen, to later: DrawnScreen, after passed: Span)
+    -> [String]
+  {
+    let before = durations(in: earlier)
+    return durations(in: later).sorted { $0.key < $1.key }.compactMap { subject, new in
+      guard let old = before[subject], new.seconds >= old.seconds else { return nil }
+      let lag = Int(passed.wholeSeconds) - (new.seconds - old.seconds)
+      guard lag > max(old.precision, new.precision) else { return nil }
+      return "\(subject) went from \(old.seconds)s to \(new.seconds)s in \(passed.wholeSeconds)s"
+    }
+  }
+
+  /// By what they measure: the chart's time so far, a silence on a wire, and what NOW says has lasted.
+  private static func durations(in screen: DrawnScreen) -> [String: Duration] {
+    var found: [String: Duration] = [:]
+    for row in screen.rows {
+      // It counts from the last mark of the chart's axis.
+      if let match = row.firstMatch(of: /(\d[\dhms.]*) so far/) {
+        found["the time since mark \(row.count { $0 == "┼" })"] = Duration(match.1)
+      }
+      let silences = row.matches(of: /(?:✗|♡ unheard) (?:[a-z]+ )*(\d[\dhms.]*)/)
+      for (index, match) in silences.enumerated() {
+        found["silence \(index + 1) of \(silences.count)"] = Duration(match.1)
+      }
+    }
+    for match in screen.now.matches(of: /([^.:]*\b(?:has|have)\b[^.:]* for) (\d[\dhms]*)/) {
+      found["\"\(match.1.drop { $0 == " " })\""] = Duration(match.2)
+    }
+    return found
+  }
+}

@@ -1,0 +1,149 @@
+import Application
+import Basics
+import Branching
+import Dashboard
+import Screens
+import Engine
+import Inspection
+import KubeAPI
+import Session
+import Story
+import StoryPlayback
+
+/// Steps through a story after each of its actions, and reads the drawn text at three sizes.
+package struct TextSweep: Sendable {
+  package enum Rule: String, Sendable, CaseIterable {
+    case titles = "a title is missing"
+    case states = "a component has two states"
+    case durations = "a duration lags"
+    case next = "NEXT is behind the picture"
+    case blame = "NOW blames the wrong fault"
+    case squares = "a square changes by itself"
+  }
+
+  package struct Breach: Sendable {
+    package let rule: Rule
+    package let text: String
+    package let screen: String
+  }
+
+  /// One moment at each size.
+  private struct Moment {
+    let screens: [DrawnScreen]
+    let timeline: Timeline
+  }
+
+  /// The first of each rule.
+  package private(set) var breaches: [Breach] = []
+  package private(set) var frames: Int = 0
+
+  private static let stepsPerAction: Int = 14
+  /// After the steps, time passes for this long, so that durations have to follow.
+  private static let lastWait: TimeSpan = .seconds(20)
+  private static let titles: [[String]] = [
+    ["Nodes"], ["Pods"], ["Controller actions", "Actions"], ["etcd"],
+  ]
+
+  /// - Parameter distort: changes each screen before it is read, to plant a bug.
+  package init(_ story: RandomStory, distort: (inout DrawnScreen) -> Void = { _ in }) {
+    for count in 1...story.actions.count {
+      let timeline = story.timeline(ofFirst: count)
+      var loop = DashboardLoop(pausedOn: timeline.world)
+      loop.replay(timeline, from: story.timeline(ofFirst: count - 1).now)
+      var blame = BlameRule(story, afterFirst: count)
+      var earlier: Moment?
+      func read() {
+        let moment = Self.moment(of: &loop, distort)
+        check(moment, after: earlier, &blame)
+        earlier = moment
+      }
+      var shown: Step?
+      for _ in 0..<Self.stepsPerAction {
+        loop.press("N")
+        while loop.session.seek != nil { loop.edit { $0.advance(now: 1) { true } } }
+        guard let step = loop.session.storyStatus.guided?.step, step != shown else { break }
+        shown = step
+        read()
+      }
+      loop.edit { $0.updateSession { $0.pass(Self.lastWait) } }
+      read()
+    }
+  }
+
+  private static func moment(of loop: inout DashboardLoop, _ distort: (inout DrawnScreen) -> Void)
+    -> Moment
+  {
+    loop.edit { $0.lookAhead { true } }
+    loop.look()
+    let screens = FrameChecks.sizes.map { size in
+      let frame = loop.draw(width: size.width, height: size.height)
+      var screen = DrawnScreen(frame, FrameOutline(loop.state))
+      distort(&screen)
+      return screen
+    }
+    return Moment(screens: screens, timeline: loop.session.timeline)
+  }
+
+  private mutating func check(_ moment: Moment, after earlier: Moment?, _ blame: inout BlameRule) {
+    let time = moment.timeline.now
+    let events = earlier.map { Self.events(from: $0.timeline, to: moment.timeline) }
+    for (size, screen) in moment.screens.enumerated() {
+      func note(_ rule: Rule, _ texts: [String]) {
+        guard let text = texts.first, !breaches.contains(where: { $0.rule == rule }) else { return }
+        breaches.append(Breach(rule: rule, text: "at \(time.clock): " + text, screen: screen.text))
+      }
+      frames += 1
+      note(.titles, Self.missingTitles(in: screen))
+      note(.states, StateRule.breaches(in: screen))
+      note(.next, NextRule.breaches(in: screen))
+      note(.blame, blame.breaches(in: screen.now, at: time))
+      guard let earlier, let events else { continue }
+      let (before, passed) = (earlier.screens[size], time - earlier.timeline.now)
+      note(.durations, DurationRule.breaches(from: before, to: screen, after: passed))
+      note(.squares, SquareRule.breaches(from: before, to: screen, after: events))
+    }
+  }
+
+  private static func missingTitles(in screen: DrawnScreen) -> [String] {
+    let text = screen.text
+    return titles.filter { forms in !forms.contains { text.contains(" \($0) ─") } }.map { $0[0] }
+  }
+
+  private static func events(from earlier: Timeline, to later: Timeline) -> SquareRule.Events {
+    var teller = Storyteller(before: earlier)
+    teller.read(earlier)
+    _ = teller.finish()
+    let steps = (teller.read(later) + teller.finish()).flatMap(\.members)
+    func livingPods(_ timeline: Timeline) -> Set<UID> {
+      let pods = timeline.world.userObjects(.pod).map(\.metadata)
+      return Set(pods.filter { $0.deletionTimestamp == nil }.map(\.uid))
+    }
+    return SquareRule.Events(
+      actors: Set(steps.flatMap { [$0] + $0.sequels }.map(\.actor)),
+      deletedPods: livingPods(earlier).subtracting(livingPods(later)).count)
+  }
+}
+
+/// The text of one seed's story.
+package struct TextSweepResult: Sendable {
+  package let breaches: [TextSweep.Breach]
+  package let text: String
+
+  package init(seed: UInt64) throws {
+    let story = try RandomStory(seed: seed)
+    let sweep = TextSweep(story)
+    breaches = sweep.breaches
+    text =
+      "seed \(seed) text: \(breaches.isEmpty ? "ok" : "FAILED"), \(sweep.frames) frames, \(story.name)"
+      + breaches.map { "\n  \($0.rule.rawValue), \($0.text)" }.joined()
+  }
+}
+
+extension DashboardLoop {
+  init(pausedOn world: World) {
+    var options = App.Options()
+    options.world = world
+    options.isPaused = true
+    self.init(App(options), depth: .trueColor, isAscii: false)
+  }
+}
