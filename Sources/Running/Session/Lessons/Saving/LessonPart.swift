@@ -18,7 +18,8 @@ struct LessonPart: SavedPart {
   var isIndexBehind: Bool { writers.values.contains(where: \.isIndexBehind) }
 
   mutating func save(_ session: ClusterSession, isFinal: Bool) throws(FileProblem) {
-    let pace: LessonWriter.Pace = isFinal ? .final : isInHurry ? .hurried : .usual
+    let paceWhileRunning: LessonWriter.Pace = isInHurry ? .hurried : .usual
+    let pace = isFinal ? .final : paceWhileRunning
     for folder in session.savedWork.lessonFolders {
       let path = folder.folder.path
       try writers[path, default: LessonWriter(folder)].save(session, at: pace)
