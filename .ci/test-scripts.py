@@ -10,7 +10,7 @@ import sys
 import tempfile
 import time
 import traceback
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from typing import Callable, Optional
 
@@ -514,7 +514,9 @@ def main() -> int:
     # A shell starts its background jobs with SIGINT ignored, and the scripts would inherit that.
     signal.signal(signal.SIGINT, signal.default_int_handler)
     tests = [test for name, test in globals().items() if name.startswith("test_")]
-    with ThreadPoolExecutor(len(tests)) as pool:
+    # With threads, one test's child would inherit a script that another test is still writing,
+    # and Linux refuses to run a file that is open for writing.
+    with ProcessPoolExecutor(len(tests)) as pool:
         failures = [failure for failure in pool.map(failure_of, tests) if failure]
     print(*failures, f"{len(tests) - len(failures)} of {len(tests)} script tests passed.", sep="\n")
     return 1 if failures else 0
