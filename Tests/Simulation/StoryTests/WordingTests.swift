@@ -286,7 +286,8 @@ struct WordingTests {
 
   private static var obstacles: [Obstacle] {
     let causes: [Obstacle.Quorum.Cause] = [
-      .onlyMasterOff("master-1"), .kubeletDown("master-1"), .fullDisk("master-1"), .membersDown,
+      .onlyMasterOff("master-1"), .kubeletDown("master-1"), .fullDisk("master-1", .waiting),
+      .onlyMemberDown(.stopped), .membersDown,
     ]
     let controlPlane: [Obstacle.ControlPlane] = [
       .noCluster, .starting, .noPodNetwork, .noEtcdLeader, .leaderCutOff("master-1", term: 2),

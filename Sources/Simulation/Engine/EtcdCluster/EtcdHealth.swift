@@ -22,18 +22,26 @@ extension World {
 
   /// The number of running voters that reach the leader. If no leader has a quorum, the size of the
   /// largest group that any one member reaches.
+  package var connectedMembers: Int { connectedMembers { _ in true } }
+
+  /// Those of them that take writes. One that restarted with a full disk exits at its next write.
   ///
   /// - Parameter lost: hosts whose members are treated as down.
   package func healthyMembers(without lost: [String] = []) -> Int {
+    connectedMembers { process in
+      let isAboutToExit = etcd.disks[process.index].isFull && process.backoff > .zero
+      return !isAboutToExit && !lost.contains(hosts[process.host].name)
+    }
+  }
+
+  private func connectedMembers(where isCounted: (Process) -> Bool) -> Int {
     let known = newestEtcdState
     let up = etcd.members.indices.filter {
       let process = processes[processes.etcd[$0]]
-      // A member that restarted with its disk still full exits at its next write.
-      if etcd.disks[$0].isFull, process.backoff > .zero { return false }
       // Learners and removed members do not count, even if they are running.
       if let known, known.member(etcd.members[$0].id)?.isLearner != false { return false }
       return process.isRunning && etcd.launches[$0].clusterID == etcd.clusterID
-        && !lost.contains(hosts[process.host].name)
+        && isCounted(process)
     }
     func group(around center: Int) -> Int {
       let host = processes[processes.etcd[center]].host

@@ -21,6 +21,7 @@ package struct ControlPlaneDiagnosis {
     // A member whose disk is full counts as down, but each of its restarts lets a write through.
     let fullDisks = world.activeFaults.filter { $0.effect == .full }.map(\.target.place)
       .filter { world.host(named: $0)?.isPowered == true }
+    let members = world.processes.etcd.map { world.processes[$0] }.filter { !world.isAbsent($0) }
     var cause = Obstacle.Quorum.Cause.membersDown
     if masters.count == 1, !masters[0].isPowered {
       cause = .onlyMasterOff(masters[0].name)
@@ -31,8 +32,12 @@ package struct ControlPlaneDiagnosis {
       ProcessDiagnosis(world).misconfiguration(of: kubelet) != nil
     {
       cause = .kubeletDown(master.name)
-    } else if let name = fullDisks.first, majority.isReached(by: healthy + fullDisks.count) {
-      cause = .fullDisk(name)
+    } else if let name = fullDisks.first, majority.isReached(by: healthy + fullDisks.count),
+      let member = members.first(where: { world.hosts[$0.host].name == name })
+    {
+      cause = .fullDisk(name, ProcessStatus(of: member, in: world))
+    } else if voters == 1, let member = members.only, !member.isRunning {
+      cause = .onlyMemberDown(ProcessStatus(of: member, in: world))
     }
     return .noQuorum(Obstacle.Quorum(healthy: healthy, voters: voters, cause: cause))
   }

@@ -75,7 +75,8 @@ package struct ClusterHealth: Sendable {
       observation.nodes.contains(where: { $0.age != nil })
     else { return false }
     // Behind a dead load balancer, the masters' own components go on writing.
-    return !observation.hasQuorum || ClusterAbility(of: world).entranceOutage(for: .master) != nil
+    let ability = ClusterAbility(of: world)
+    return !ability.hasQuorum || ability.entranceOutage(for: .master) != nil
   }
 
   /// The runtimes are asked, because no pod's status changes during an outage.

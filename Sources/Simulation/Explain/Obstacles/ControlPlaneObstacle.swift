@@ -39,7 +39,8 @@ extension Obstacle {
       /// On the only master, so that nobody starts etcd.
       case kubeletDown(String)
       /// The quorum depends on a member that exits soon after each start.
-      case fullDisk(String)
+      case fullDisk(String, ProcessStatus)
+      case onlyMemberDown(ProcessStatus)
       case membersDown
     }
 
@@ -59,7 +60,11 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .starting: "no control plane yet"
     case .noPodNetwork: "no pod network"
     case .noQuorum(let quorum):
-      if case .onlyMasterOff = quorum.cause { "no control plane" } else { "no quorum" }
+      switch quorum.cause {
+      case .onlyMasterOff: "no control plane"
+      case .fullDisk: "etcd's disk full"
+      case .kubeletDown, .onlyMemberDown, .membersDown: "no quorum"
+      }
     case .noEtcdLeader: "no etcd leader"
     case .leaderCutOff: "etcd leader cut off"
     case .splitEtcd(let clusters): "\(clusters.count) etcd clusters"
@@ -82,8 +87,9 @@ extension Obstacle.ControlPlane: ObstacleWords {
       switch quorum.cause {
       case .onlyMasterOff(let name): "\(name), the only master, is off"
       case .kubeletDown(let name): "the kubelet on \(name) does not run"
-      case .fullDisk(let name): "etcd keeps exiting on \(name), whose disk is full"
-      case .membersDown where quorum.voters == 1: "etcd's only member is down"
+      case .fullDisk(let name, let status):
+        "the disk of \(name) is full, and etcd there \(status.predicate)"
+      case .onlyMemberDown(let status): "etcd's only member \(status.predicate)"
       case .membersDown: "etcd has \(quorum.healthy) of \(quorum.voters) members and no quorum"
       }
     case .noEtcdLeader: "etcd has no leader"
@@ -135,7 +141,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
       case .onlyMasterOff: "nothing can be changed"
       case .kubeletDown: "etcd does not start"
       case .fullDisk: nil
-      case .membersDown: "nothing can be written"
+      case .onlyMemberDown, .membersDown: "nothing can be written"
       }
     case .alarm: "it stores nothing new"
     case .balancerDown: "workers reach no API server"
@@ -152,9 +158,9 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .noQuorum(let quorum):
       switch quorum.cause {
       case .onlyMasterOff(let name): [.not(.powered(name)), .not(.writable)]
-      case .fullDisk(let name): [.fault(.disk(name))]
+      case .fullDisk(let name, _): [.fault(.disk(name))]
       case .kubeletDown(let name): [.not(.running(.etcd, on: name)), .not(.writable)]
-      case .membersDown: [.not(.writable)]
+      case .onlyMemberDown, .membersDown: [.not(.writable)]
       }
     case .alarm, .noCluster: [.not(.writable)]
     case .noEtcdLeader: [.not(.leads(.etcd, on: nil))]
@@ -178,8 +184,9 @@ extension Obstacle.ControlPlane: ObstacleWords {
       switch quorum.cause {
       case .onlyMasterOff(let name): "Power \(name) on"
       case .kubeletDown(let name): "Read the kubelet's log on \(name)"
-      case .fullDisk(let name): "Free the disk of \(name)"
-      case .membersDown: "Bring back \(counted(quorum.needed - quorum.healthy, "etcd member"))"
+      case .fullDisk(let name, _): "Free the disk of \(name)"
+      case .onlyMemberDown, .membersDown:
+        "Bring back \(counted(quorum.needed - quorum.healthy, "etcd member"))"
       }
     case .splitEtcd: "Restore the same snapshot on every member, as one cluster"
     case .joinBlocked: "Repair that member, or remove it with etcdctl member remove"

@@ -60,8 +60,7 @@ public struct Observation: Sendable {
     public let name: String
     public let process: ProcessID
     public let state: Process.State
-    /// It exited or was killed, and its supervisor is waiting to restart it.
-    public let isBackingOff: Bool
+    package let status: ProcessStatus
     public let isReachable: Bool
     /// It has been removed from the cluster, whether or not its process still runs.
     public let isRemoved: Bool
@@ -190,7 +189,7 @@ extension World {
       control: observeControl(active: leaders.flatMap(\.active).map(\.id)),
       leases: leaders.compactMap(\.stored), faults: activeFaults, violations: monitor.violations,
       load: load, etcdRestores: etcd.restoreCount, machinesVersion: machineChanges.version,
-      healthyMembers: healthyMembers(),
+      healthyMembers: connectedMembers,
       voters: etcdVoters, learners: members.count { $0.isLearner },
       etcdClusters: etcdClusters.count, unstartedMembers: members.count { $0.name.isEmpty },
       alarms: newestEtcdState?.alarms ?? [])
@@ -262,7 +261,7 @@ extension World {
     let known = isInOtherCluster ? member.state : newestEtcdState
     return Observation.Member(
       name: host.name, process: process.id, state: process.state,
-      isBackingOff: process.state == .starting && process.backoff > .zero,
+      status: ProcessStatus(of: process, in: self),
       isReachable: isUp && host.isPowered && !network.isIsolated(host.id),
       isRemoved: known.map { $0.member(member.id) == nil } ?? isAbsent(process),
       role: isPlanted(.leaderSeemsFollower) ? .follower : member.role ?? .follower,

@@ -27,7 +27,7 @@ extension Observation {
   /// or starting.
   package var isEtcdStarting: Bool {
     guard !hasQuorum, revision <= 1, faults.isEmpty else { return false }
-    let coming = members.count { $0.state == .running || $0.state == .starting }
+    let coming = members.count { $0.status == .running || $0.status == .starting }
     return majority.isReached(by: coming)
   }
 

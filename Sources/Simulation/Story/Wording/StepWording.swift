@@ -147,7 +147,7 @@ extension Step.Kind {
     case .campaigns(let term): return Phrase("ask", "for votes in term \(term)")
     case .leads(let term): return Phrase("lead", "term \(term)")
     case .stepsDown: return Phrase("step", "down")
-    case .losesQuorum: return Phrase("lose", "its quorum")
+    case .losesQuorum: return Phrase("notice", "that it has no quorum")
     case .servesAgain: return Phrase("serve", "again")
     case .dropsUncommittedEntries: return Phrase("drop", "its uncommitted entries")
     case .followsLeader: return Phrase("follow", "the leader")

@@ -227,7 +227,7 @@ extension AppState {
     let mayWait = observation.isCrowded && isRecent || isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
-    let hasQuorumNews = timeline.world.etcdHealth.healthy != observation.healthyMembers
+    let hasQuorumNews = timeline.world.connectedMembers != observation.healthyMembers
     let isAtRest = !status.clock.isRunning && !status.opening.isBooting
     if isAtRest || !mayWait || hasQuorumNews { refresh() }
   }

@@ -73,7 +73,7 @@ struct EtcdMembers {
     }
     canvas.frame.buffer.spans([canvas.span(glyph + " ", role), Span(name)], in: head, base: base)
     guard let view = context.cluster.etcdView(at: index) else {
-      canvas.line(member.state.word, role, in: rect, row: 1)
+      canvas.line(member.status.word, role, in: rect, row: 1)
       return
     }
     for (row, line) in Line.allCases.enumerated() where row > 0 && row < rect.height {

@@ -94,7 +94,7 @@ struct EtcdScreen: Screen {
       ? Statement(
         "\(name) \(EtcdPane.word(member))",
         [running, .member(name, member.role, term: member.term)])
-      : Statement("\(name) \(member.state.word)", [.not(running)])
+      : Statement("\(name) \(member.status.word)", [.not(running)])
   }
 }
 

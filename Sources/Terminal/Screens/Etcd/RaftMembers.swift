@@ -121,7 +121,7 @@ struct RaftMembers {
       } else if observed.isRemoved {
         canvas.context.cluster.isBare ? "NO MEMBER" : "REMOVED"
       } else if observed.state != .running {
-        observed.state.word.uppercased()
+        observed.status.word.uppercased()
       } else {
         !observed.isReachable ? "CUT" : member.diskTrouble
       }

@@ -151,6 +151,7 @@ struct NetworkView {
       Column("SERVICES", width: 8, alignment: .right, priority: 2),
       Column("ENDPOINTS", width: 9, alignment: .right, priority: 4),
     ]
+    let facts = canvas.context.facts
     // Cells are requested row by row, so cache the current row's proxy view.
     var seen: (row: Int, view: NetworkStatus.ProxyView?) = (-1, nil)
     canvas.table(.proxies, columns, in: inner) { [proxies = model.proxies] row, column in
@@ -162,7 +163,7 @@ struct NetworkView {
       case 0: return .text(isUp ? theme.glyphs.ok : theme.glyphs.error, theme[isUp ? .ok : .error])
       case 1: return .text(proxy.node)
       case 3:
-        guard isUp else { return .text(proxy.process.state.word, theme[.error]) }
+        guard isUp else { return .text(facts.status(of: proxy.process).word, theme[.error]) }
         return .text(view.sinceSync.map { $0.humanDuration + " ago" } ?? "never", theme[.dim])
       case 4:
         return .text("\(view.pending)", theme[view.pending > 0 ? .changed : .dim])

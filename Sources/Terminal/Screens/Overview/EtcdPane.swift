@@ -32,7 +32,7 @@ package struct EtcdPane {
       return .spans([Span(glyph + " ", theme[role]), Span(member.name)])
     case 1:
       let role = Self.mark(member, theme.glyphs).1
-      guard isUp else { return .text(member.state.word, theme[role]) }
+      guard isUp else { return .text(member.status.word, theme[role]) }
       if !member.isReachable { return .text("cut off", theme[.error]) }
       return .text(Self.word(member), theme[role])
     case 2...4 where !isUp: return .text("-", faint)
@@ -66,7 +66,7 @@ package struct EtcdPane {
   }
 
   static func mark(_ member: Observation.Member, _ glyphs: Glyphs) -> (String, Role) {
-    if member.state == .starting, !member.isBackingOff { return (glyphs.pending, .pending) }
+    if member.status == .starting { return (glyphs.pending, .pending) }
     guard member.state == .running else { return (glyphs.error, .error) }
     guard member.isReachable else { return (glyphs.cross, .error) }
     return switch member.role {

@@ -42,7 +42,7 @@ struct MemberRows {
       let place = area.row(index / perRow).cut(left: index % perRow * width).rest.cut(left: width)
         .left
       let forms = [
-        member.name + " " + word(member, canvas.context.cluster), member.name,
+        member.name + " " + word(member), member.name,
         ControlPane.short(member.name),
       ]
       let style = canvas.colour(role(of: member))
@@ -68,7 +68,7 @@ struct MemberRows {
       let spans = [
         Span(name + " ", canvas.colour(member.state == .running ? .text : .error)),
         Span(
-          sign + word(member, canvas.context.cluster),
+          sign + word(member),
           canvas.colour(role).adding(role == .text ? [] : .bold)),
       ]
       draw(spans, of: member, &canvas, in: inner.row(row))
@@ -113,10 +113,9 @@ struct MemberRows {
     return ["\(count), \(observation.spareText)", count].fitting(columns)
   }
 
-  private func word(_ member: Observation.Member, _ cluster: ClusterView) -> String {
+  private func word(_ member: Observation.Member) -> String {
     if member.isRemoved { return "removed" }
-    guard cluster.hosts[cluster.processes[member.process].host].isPowered else { return "off" }
-    guard member.state == .running else { return member.state.word }
+    guard member.state == .running else { return member.status.word }
     return member.isReachable ? EtcdPane.word(member) : "cut off"
   }
 
@@ -144,7 +143,7 @@ struct MemberRows {
     let nameWidth = min(longestName, rect.width / 2)
     let name = TextWidth.truncatedMiddle(
       member.name, columns: nameWidth, ellipsis: canvas.glyphs.ellipsis)
-    var state = word(member, canvas.context.cluster)
+    var state = word(member)
     let entries = stepsEntry(canvas)
     let star = Mark.leader.sign(canvas.glyphs) + " "
     let hasStars = canvas.context.parts.stage == nil && rect.width >= Self.widthForStars

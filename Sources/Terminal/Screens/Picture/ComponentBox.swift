@@ -39,16 +39,14 @@ struct ComponentBox {
       title = title.map { $0 + " ?" }
       return
     }
-    let lacksRuntime = cluster.process(.containerRuntime, on: host)?.state == .stopped
-    switch process.state {
-    case .stopped where isYetToStart:
-      describe(picture.context.isBooting ? .standingBy : .waiting, "has not started")
-    case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
-    case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
-    case .starting where picture.context.isBooting: describe(.standingBy, "starts")
-    case .starting where !process.exists && (process.backoff > .zero || lacksRuntime):
-      describe(.waiting, "has exited", sign: picture.theme.glyphs.pending)
-    case .starting: describe(.waiting, "starts", sign: picture.theme.glyphs.pending)
+    let status = picture.context.facts.status(of: process)
+    let glyphs = picture.theme.glyphs
+    switch status {
+    case .starting where picture.context.isBooting, .stopped where isYetToStart:
+      describe(.standingBy, status)
+    case .stopped, .exited, .off: describe(.stopped, status, sign: glyphs.error)
+    case .paused: describe(.unwell, status, sign: glyphs.paused)
+    case .starting, .waiting: describe(.waiting, status, sign: glyphs.pending)
     case .running where role == .etcd: describeMember(wiring)
     case .running: describeRunning()
     }
@@ -153,14 +151,16 @@ struct ComponentBox {
 
   // MARK: States
 
-  private mutating func describe(_ look: Look, _ state: String, sign: String? = nil) {
+  private mutating func describe(_ look: Look, _ status: ProcessStatus, sign: String? = nil) {
+    describe(look, [status.predicate, status.word], sign: sign)
+  }
+
+  /// - Parameter states: from the longest form to the shortest.
+  private mutating func describe(_ look: Look, _ states: [String], sign: String? = nil) {
     self.look = look
-    let marked = sign.map { sign in title.flatMap { ["\(sign) \($0)", sign + $0] } } ?? []
+    let marked = sign.map { sign in title.map { "\(sign) \($0)" } } ?? []
     // "controllers" is plural, and the states are not.
     let subjects = process.role == .controllerManager ? [title[0], "manager"] : title.prefix(2)
-    let lastWord = state.split(separator: " ").suffix(state.contains("not") ? 2 : 1)
-    let states =
-      [state] + (picture.context.rules.isForRoom ? [lastWord.joined(separator: " ")] : [])
     title = states.flatMap { state in subjects.map { "\($0) \(state)" } } + marked + title
   }
 
@@ -187,7 +187,7 @@ struct ComponentBox {
     guard let control = observation.control.first(where: { $0.process == process.id }) else {
       return
     }
-    guard control.isReady else { return describe(.unwell, "not ready") }
+    guard control.isReady else { return describe(.unwell, ["not ready"]) }
     guard process.role != .apiServer, picture.has(.leaders) else { return }
     look = control.isLeader ? .leading : .standingBy
     if control.isLeader { markAsLeader() }
@@ -197,8 +197,7 @@ struct ComponentBox {
   /// All leaders have the same gold, and the same sign.
   private mutating func markAsLeader() {
     let sign = Mark.leader.sign(picture.theme.glyphs)
-    let names = title.flatMap { $0 == "manager" ? ["controller", $0] : [$0] }
-    title = names.flatMap { ["\(sign) \($0)", sign + $0] } + title
+    title = title.map { "\(sign) \($0)" } + title
   }
 
   private mutating func describeRules() {

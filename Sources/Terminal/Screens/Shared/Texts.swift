@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import KubeAPI
 
 /// Pads `text` with trailing spaces to a width.
@@ -23,15 +22,4 @@ package func bytesText(_ bytes: Int64) -> String {
   }
   return tenths % 10 == 0 || tenths >= 1000
     ? "\(tenths / 10)\(units[unit])" : "\(tenths / 10).\(tenths % 10)\(units[unit])"
-}
-
-extension Process.State {
-  package var word: String {
-    switch self {
-    case .stopped: "stopped"
-    case .starting: "starting"
-    case .running: "running"
-    case .paused: "paused"
-    }
-  }
 }

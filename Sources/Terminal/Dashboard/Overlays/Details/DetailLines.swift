@@ -152,7 +152,9 @@ struct DetailLines: ContextReader {
       let isLeader = process.isRunning && timeline.world.believesToLead(process)
       var runs = [
         TextRun("  " + padded(name + " ", 26)),
-        TextRun(process.state.word, process.state == .running ? .ok : .error),
+        TextRun(
+          ProcessStatus(of: process, in: timeline.world).word,
+          process.state == .running ? .ok : .error),
       ]
       if isLeader { runs.append(TextRun("  leader", .leader)) }
       if process.restarts > 0 {
@@ -212,7 +214,7 @@ struct DetailLines: ContextReader {
       return [SheetLine("no such member", .dim)]
     }
     let fields: [SheetLine] = [
-      .field("State", member.state.word, member.state == .running ? .ok : .error),
+      .field("State", member.status.word, member.state == .running ? .ok : .error),
       .field("Role", member.state == .running ? EtcdPane.word(member) : "-"),
       .field("Term", "\(member.term)"),
       .field("Leader", member.leader.isEmpty ? "none known" : member.leader),
@@ -231,7 +233,9 @@ struct DetailLines: ContextReader {
       let process = timeline.world.process(role, on: machine.id)
     else { return [SheetLine("no such process", .dim)] }
     var lines: [SheetLine] = [
-      .field("State", process.state.word, process.state == .running ? .ok : .error),
+      .field(
+        "State", ProcessStatus(of: process, in: timeline.world).word,
+        process.state == .running ? .ok : .error),
       .field("Up since", process.state == .running ? clockText(process.startedAt) : "-"),
       .field("Restarts", "\(process.restarts)"),
     ]

@@ -163,9 +163,10 @@ struct FaultMenu: ContextReader {
     for (index, id) in host.processes.prefix(10).enumerated() {
       let process = timeline.world.processes[id]
       let role = process.role.name
+      let status = ProcessStatus(of: process, in: timeline.world)
       items.append(
         MenuItem(
-          keys[index], role, process.state.word, .menu(.faults(.process(host: name, name: role)))))
+          keys[index], role, status.word, .menu(.faults(.process(host: name, name: role)))))
     }
     return items
   }
