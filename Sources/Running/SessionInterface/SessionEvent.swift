@@ -21,6 +21,8 @@ package enum SessionEvent: Sendable {
   case foundRecord
   /// A seek that the last notice announced has finished.
   case arrived
+  /// The user has gone to the end of a story.
+  case reachedEnding
   /// The cluster has booted and its application is running.
   case opened
   /// A jump back stopped at the end of the setup.

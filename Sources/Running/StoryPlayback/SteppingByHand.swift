@@ -18,7 +18,7 @@ extension StoryPlayer {
   /// Call it when the user does anything else.
   package mutating func forgetStops() { stepping.forgetTrail() }
 
-  /// Takes the step or the pass off the screen, so that COST has its place.
+  /// Takes the step or the pass off the screen.
   package mutating func putStepAway() {
     pace?.skipTold()
     stepping.putAway()

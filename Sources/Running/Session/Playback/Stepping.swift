@@ -101,10 +101,8 @@ extension ClusterSession {
     clock.endSeek()
     switch reason {
     case .quiet(let span):
-      showEnding()
       say("no step comes in the next \(span.humanDuration): \(adviceAtRest)")
     case .repeats:
-      showEnding()
       say("this keeps repeating: press C to see what is wrong, or space to watch it")
     case .upTo(let program): say("\(program.name) acts in real time: press space to let it work")
     case .step, .sceneEnds, .looking, .unknown: break
@@ -151,16 +149,10 @@ extension ClusterSession {
       return say(
         "a cluster of more than 30 machines has no chart; press N for its next step", .warn)
     }
-    if !showEnding() { startSeek(.ending(.ending(from: timeline.now))) }
-  }
-
-  /// COST takes the place of the step that was held. Returns false if the story has not ended.
-  @discardableResult
-  private mutating func showEnding() -> Bool {
-    guard storyStatus.ending != nil else { return false }
-    story.putStepAway()
-    emit(.worldChanged)
-    return true
+    guard storyStatus.ending?.hasCost == true else {
+      return startSeek(.ending(.ending(from: timeline.now)))
+    }
+    emit(.reachedEnding)
   }
 
   mutating func seekEnding(_ begun: StoryGoal, _ hasTime: () -> Bool) {
@@ -174,6 +166,7 @@ extension ClusterSession {
     }
     emit(.worldChanged)
     emit(.arrived)
+    emit(.reachedEnding)
     if case .noStory = outcome { say("no story is running, so there is nothing to skip") }
   }
 }

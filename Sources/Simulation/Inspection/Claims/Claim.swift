@@ -56,7 +56,6 @@ package indirect enum Claim: Sendable, Hashable {
   /// The running members have so many cluster IDs.
   case etcdClusters(Int)
   /// So many more members can fail before the quorum is lost.
-  case spareMembers(Int)
   /// Every running member has a lower revision than etcd once had.
   case etcdFellBack
   case etcdWasRestored

@@ -206,7 +206,6 @@ extension World {
     case .knowsLeader(let name):
       return members.contains { hosts[$0.host].name == name && etcd.members[$0.index].leader != 0 }
     case .etcdClusters(let count): return etcdClusters.count == count
-    case .spareMembers(let count): return etcdMajority.spare(among: etcdHealth.healthy) == count
     case .etcdFellBack:
       return members.allSatisfy { etcd.members[$0.index].revision < store?.revision ?? 0 }
     case .etcdStartedEmpty: return hasEtcdStartedEmpty

@@ -75,30 +75,28 @@ package struct ClusterFacts {
 
   package func runs(_ pod: ObjectKey, on host: HostID) -> Bool { machine(host).byKey[pod] != nil }
 
-  /// The pods that run on a machine although etcd does not have them.
-  package func strays(on host: HostID) -> [(key: ObjectKey, uid: UID, facts: PodFacts)] {
+  /// The pods that run on a machine although etcd does not have them: they have been deleted, or
+  /// they are static and have no mirror pod.
+  package func strays(on host: HostID) -> [(
+    key: ObjectKey, uid: UID, isStatic: Bool, facts: PodFacts
+  )] {
     let machine = machine(host)
-    let strays = machine.running.filter {
-      !machine.statics.contains($0.key) && world.object(.pod, $0.key)?.metadata.uid != $0.uid
-    }
-    return strays.map { pod in
+    return machine.running.compactMap { pod in
+      let isStatic = machine.statics.contains(pod.key)
+      // A static pod runs under another UID than its mirror pod has.
+      if let object = world.object(.pod, pod.key), isStatic || object.metadata.uid == pod.uid {
+        return nil
+      }
       let facts = PodFacts(
         stored: .absent, status: .other("deleted"), real: pod.isStopping ? .stopping : .running,
         isCutOff: world.isCutOff(host))
-      return (pod.key, pod.uid, facts)
+      return (pod.key, pod.uid, isStatic, facts)
     }
   }
 
-  /// The same on all machines, with the static pods that have no mirror pod.
+  /// The same on all machines.
   package var phantoms: [(host: String, pod: ObjectKey)] {
-    world.hosts.flatMap { host in
-      let machine = machine(host.id)
-      let phantoms = machine.running.filter { pod in
-        guard let object = world.object(.pod, pod.key) else { return true }
-        return object.metadata.uid != pod.uid && !machine.statics.contains(pod.key)
-      }
-      return phantoms.map { (host.name, $0.key) }
-    }
+    world.hosts.flatMap { host in strays(on: host.id).map { (host.name, $0.key) } }
   }
 
   private func machine(_ id: HostID) -> Machine {

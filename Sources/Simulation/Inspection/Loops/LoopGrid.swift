@@ -10,7 +10,7 @@ package enum Loop: Int, Sendable, CaseIterable {
   case scheduler, kubelets, endpoints, proxy
 
   /// Whether its output is in etcd, and not on the nodes.
-  package var isStored: Bool { self != .kubelets && self != .proxy }
+  package var isStored: Bool { self != .proxy }
 }
 
 /// A row for each loop, and a column for each pod. It is a function of one world, and a cell shows a
@@ -18,29 +18,25 @@ package enum Loop: Int, Sendable, CaseIterable {
 package struct LoopGrid: Sendable {
   package enum Cell: Sendable, Equatable {
     case blank
-    /// One of the pods that a Deployment asks of a ReplicaSet.
+    /// One of the pods that a workload asks for.
     case asked
     case has(PodFacts)
+    /// The pod has succeeded or failed, and no loop counts it any more.
+    case ended(PodFacts)
     /// The loop's stored input calls for output that is missing.
     case lacks
-    /// In the kubelets' row: the pod as it really is, or one that is wanted and does not exist.
-    case pod(PodFacts)
-    case wanted
 
-    package var isPresent: Bool {
+    package var isPresent: Bool { self != .blank && self != .lacks }
+
+    package var facts: PodFacts? {
       switch self {
-      case .asked, .has: true
-      case .pod(let pod): pod.isWorking
-      case .blank, .lacks, .wanted: false
+      case .has(let pod), .ended(let pod): pod
+      case .blank, .asked, .lacks: nil
       }
     }
 
     fileprivate var isSettled: Bool {
-      switch self {
-      case .blank, .asked: true
-      case .has(let pod), .pod(let pod): pod.isSettled && !pod.isCutOff
-      case .lacks, .wanted: false
-      }
+      facts.map { $0.isSettled && !$0.isCutOff } ?? (self != .lacks)
     }
   }
 
@@ -49,6 +45,8 @@ package struct LoopGrid: Sendable {
     package var pod: ObjectKey?
     /// Which of its workload's templates it has.
     package var revision: Int = 1
+    /// Whether it is one of the replicas that its controller counts, or has yet to create.
+    var isReplica: Bool = false
     private var cells: [Cell] = Loop.allCases.map { _ in .blank }
 
     init(pod: ObjectKey? = nil, revision: Int = 1) {
@@ -116,7 +114,7 @@ package struct LoopGrid: Sendable {
     }
     idleServices = routes.idleServices
     let ghosts = world.hosts.flatMap { picture.tiles(on: $0.name) }.compactMap(\.self)
-      .filter { $0.workload == nil }
+      .filter { $0.workload == nil && $0.isTerminating }
     strays = routes.strays(running: ghosts)
   }
 

@@ -26,41 +26,54 @@ struct PodColumns {
   var groups: [[Column]] {
     switch workload.reference.kind {
     case .deployment: return replicaSets
-    case .statefulSet: return [ordinals]
-    case .pod, .job: return [pods.map(column)]
+    case .statefulSet: return [asking(ordinals, for: desired)]
+    case .pod, .job: return [asking(pods.map(column), for: pods.count)]
     case .daemonSet:
       let byNode = pods.sorted { $0.pod.intendedNode < $1.pod.intendedNode }
-      return [filled(byNode.map(column), to: object == nil ? 0 : workload.desired)]
-    default: return [filled(pods.map(column), to: object == nil ? 0 : workload.desired)]
+      return [filled(byNode.map(column), to: desired)]
+    default: return [filled(pods.map(column), to: desired)]
     }
   }
+
+  private var desired: Int { object == nil ? 0 : workload.desired }
 
   private func column(_ tile: ClusterPicture.Tile, _ pod: Pod) -> Column {
     var column = Column(pod: tile.key, revision: tile.revision)
-    let cell = LoopGrid.Cell.has(tile.facts)
     // A StatefulSet's pod keeps its ordinal until it is gone.
-    let isCounted = pod.isActive || workload.reference.kind == .statefulSet
-    if isCounted, workload.reference.kind != .pod { column[.replicas] = cell }
-    guard pod.spec.nodeName.isEmpty else {
-      column[.scheduler] = cell
-      column[.kubelets] = .pod(tile.facts)
+    column.isReplica = pod.isActive || workload.reference.kind == .statefulSet
+    let hasEnded = !pod.isActive && !tile.isTerminating
+    let cell: LoopGrid.Cell = hasEnded ? .ended(tile.facts) : .has(tile.facts)
+    column[.replicas] = cell
+    guard !pod.spec.nodeName.isEmpty else {
+      if pod.isActive, pod.awaitsDefaultScheduler { column[.scheduler] = .lacks }
       return column
     }
-    if pod.isActive, pod.awaitsDefaultScheduler { column[.scheduler] = .lacks }
+    column[.scheduler] = cell
+    if !hasEnded { column[.kubelets] = pod.isReady || tile.isTerminating ? cell : .lacks }
     return column
   }
 
+  /// - Parameter loop: the one that has to act, if any has.
   private func missing(revision: Int, in loop: Loop?) -> Column {
     var column = Column(revision: revision)
-    column[.kubelets] = .wanted
+    column.isReplica = true
     if let loop { column[loop] = .lacks }
     return column
   }
 
   private func filled(_ columns: [Column], to wanted: Int, revision: Int? = nil) -> [Column] {
-    let lacking = wanted - columns.count { $0[.replicas] != .blank }
+    let lacking = min(max(wanted - columns.count(where: \.isReplica), 0), Self.mostMissing)
     let empty = missing(revision: revision ?? workload.newestRevision, in: .replicas)
-    return columns + repeatElement(empty, count: min(max(lacking, 0), Self.mostMissing))
+    return asking(columns + repeatElement(empty, count: lacking), for: wanted)
+  }
+
+  /// Fills the first row.
+  private func asking(_ columns: [Column], for count: Int) -> [Column] {
+    var asked = columns
+    for index in columns.indices.filter({ columns[$0].isReplica }).prefix(count) {
+      asked[index][.deployment] = .asked
+    }
+    return asked
   }
 
   // MARK: Deployments
@@ -73,11 +86,7 @@ struct PodColumns {
     var groups = sets.map { set -> [Column] in
       let own = pods.filter { $0.pod.metadata.controller?.name == set.key.name }.map(column)
       let asked = set.metadata.deletionTimestamp == nil ? set.desiredPods : 0
-      var columns = filled(own, to: asked, revision: set.rolloutRevision)
-      // A pod that is being deleted is no longer one of those that are asked for.
-      let counted = columns.indices.filter { columns[$0][.replicas] != .blank }
-      for index in counted.prefix(asked) { columns[index][.deployment] = .asked }
-      return columns
+      return filled(own, to: asked, revision: set.rolloutRevision)
     }.filter { !$0.isEmpty }
     let asked = groups.joined().count { $0[.deployment] == .asked }
     // With the strategy Recreate, it rightly asks for none while old pods go.

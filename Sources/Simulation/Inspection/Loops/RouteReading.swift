@@ -25,6 +25,8 @@ struct RouteReading {
   /// The positions of the Services, by the first label of their selectors.
   private let selecting: [Label: [Int]]
   private var used: Set<ObjectKey> = []
+  /// By their endpoints and rules. Nil until it is needed.
+  private var servicesOfPods: [ObjectKey: Service]?
   /// What rules name, and no stored pod has.
   private var unknown: Set<Address> = []
 
@@ -38,7 +40,11 @@ struct RouteReading {
       let first = services[index].spec.selector.entries[0]
       return Label(key: first.key, value: first.value)
     }
-    nodes = world.clientNodes
+    let reached = world.clientNodes
+    // Rules stay as they are while no client gets to them.
+    nodes =
+      reached.isEmpty
+      ? world.hosts.filter { $0.role == .worker && $0.isPowered }.map(\.id) : reached
     allSlices = EndpointSliceIndex(world)
   }
 
@@ -60,7 +66,9 @@ struct RouteReading {
     used.formUnion(own.map(\.key))
     let routed = own.filter { !$0.spec.isHeadless }
     let namesake = routed.first { $0.key == workload.reference.key }
-    guard let service = namesake ?? routed.first ?? own.first else { return }
+    guard let service = namesake ?? routed.first ?? own.first ?? formerService(of: tiles) else {
+      return
+    }
     let slices = allSlices[service.key]
     let listed = Self.ready(in: slices)
     let due = Self.backends(in: slices, of: service)
@@ -89,6 +97,18 @@ struct RouteReading {
     }
   }
 
+  /// A Service's endpoints and rules outlast a change of its selector, or of the pods' labels.
+  private mutating func formerService(of tiles: [ClusterPicture.Tile]) -> Service? {
+    let known = servicesOfPods ?? Dictionary(services.flatMap(listings)) { first, _ in first }
+    servicesOfPods = known
+    return tiles.lazy.compactMap { known[$0.key] }.first
+  }
+
+  private func listings(of service: Service) -> [(ObjectKey, Service)] {
+    let addresses = [Self.ready(in: allSlices[service.key])] + installed(for: service)
+    return addresses.joined().map { ($0.pod, service) }
+  }
+
   func strays(running: [ClusterPicture.Tile]) -> [LoopGrid.Column] {
     // Rules outlast a workload for a moment.
     let ofIdle = services.filter { !used.contains($0.key) }.flatMap { installed(for: $0).joined() }
@@ -96,7 +116,7 @@ struct RouteReading {
     return Set(running.map(\.key) + unknown.map(\.pod)).sorted().map { pod in
       var column = LoopGrid.Column(pod: pod)
       let facts = running.first { $0.key == pod }?.facts
-      if let facts { column[.kubelets] = .pod(facts) }
+      if let facts { column[.kubelets] = .has(facts) }
       if unknown.contains(where: { $0.pod == pod }) {
         column[.proxy] = .has(
           facts ?? PodFacts(stored: .absent, status: .other("deleted"), real: .notRunning))

@@ -150,7 +150,7 @@ package struct ClusterPicture: Sendable {
     for node in observation.nodes {
       let strays = facts.strays(on: node.host).filter { !$0.key.isSystemComponent }.map {
         Tile(
-          uid: $0.uid, key: $0.key, node: node.name, facts: $0.facts, isTerminating: false,
+          uid: $0.uid, key: $0.key, node: node.name, facts: $0.facts, isTerminating: !$0.isStatic,
           workload: nil, revision: 1)
       }
       let tiles = (placed[node.name] ?? []) + strays

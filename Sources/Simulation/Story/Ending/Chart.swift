@@ -149,9 +149,6 @@ package struct Chart: Sendable, Equatable {
     name.map { name in points.contains { $0.sample.serves(name) } } == true
   }
 
-  /// Whether there were requests all along, and none has failed.
-  package var hasServedAll: Bool { !points[0].sample.requests.isEmpty && bars(in: .users).isEmpty }
-
   /// A new label or ConfigMap has nothing to chart, and neither has what was wrong before it.
   package var isWorthTelling: Bool {
     let hasNewBar = Lane.usual.flatMap(bars).contains { !$0.isFromBefore || !$0.lasts }

@@ -105,6 +105,17 @@ extension Chart {
     Span.seconds((later - start).wholeSeconds - (earlier - start).wholeSeconds).chartText
   }
 
+  /// What stands in for the chart where it cannot be drawn: each lane that has bars, with those.
+  package var barList: String {
+    let harmed = lanes.filter { !bars(in: $0).isEmpty }.map { lane in
+      let told = bars(in: lane).map { bar in
+        "\(labels(of: bar, in: lane)[0]) for \(bar.length.chartText)\(bar.lasts ? " so far" : "")"
+      }
+      return "\(lane.names[0]) (\(told.joined(separator: ", then ")))"
+    }
+    return (harmed.isEmpty ? "nothing" : harmed.joined(separator: "; ")) + "."
+  }
+
   /// The marks and the lanes, for plain text.
   package var lines: [String] {
     let earlier = [start] + marks.map(\.at)

@@ -2,12 +2,10 @@ import Basics
 import Inspection
 import KubeAPI
 
-/// Reads a chart's lanes aloud: for each, its worst bar.
+/// A chart in plain mode's words: for each of a chart's lanes, its worst bar.
 package struct Cost {
-  /// One thing that it says, as a sentence and in a few words.
   private struct Item {
     let sentence: String
-    let brief: String
     var lasts: Bool = false
   }
 
@@ -29,25 +27,16 @@ package struct Cost {
 
   package init(of chart: Chart) { self.chart = chart }
 
-  package var text: String { forms[0] }
-
-  /// From the longest form to the shortest. Never empty.
-  package var forms: [String] {
+  package var text: String {
     let lanes = requests + [pods] + controlPlane + [lookups]
     let lasting = lanes.filter { $0?.lasts == true }
     let past = lanes.filter { $0?.lasts == false }
     let items = (lasting + [gone] + past + [resized]).compactMap(\.self)
-    guard !items.isEmpty else {
-      let verdict = chart.hasFault ? "Nothing so far." : "Nothing."
-      return (spared.map { [verdict + " " + $0] } ?? []) + [verdict]
-    }
-    let lead = chart.isRecurring ? "So far: " : ""
-    let whole = lead + items.map(\.sentence).joined(separator: " ")
-    let briefs = (1...items.count).reversed().map { count in
-      lead + items.prefix(count).map(\.brief).joined(separator: "; ") + "."
-    }
-    let fullest = spared.map { [whole + " " + $0, briefs[0] + " " + $0] } ?? []
-    return (fullest + [whole] + briefs).map(\.escapingControls)
+    let nothing = chart.hasFault ? "Nothing so far." : "Nothing."
+    let lead = chart.isRecurring && !items.isEmpty ? "So far: " : ""
+    let sentences =
+      (items.isEmpty ? [nothing] : items.map(\.sentence)) + [spared].compactMap(\.self)
+    return (lead + sentences.joined(separator: " ")).escapingControls
   }
 
   /// What the application has been spared. Nil if it has lost something that no lane would show.
@@ -94,10 +83,7 @@ package struct Cost {
       let shares =
         ["\(first.share) requests to \(first.name)\(rank)"]
         + alike.dropFirst().map { "\($0.figure) to \($0.name)" }
-      let figures = alike.map { "\($0.name)\(alike.count > 1 ? "" : ":") \($0.figure)" }
-      return Item(
-        sentence: "\(shares.listed) \(predicate).",
-        brief: "\(figures.joined(separator: ", ")) \(predicate)", lasts: first.lasts)
+      return Item(sentence: "\(shares.listed) \(predicate).", lasts: first.lasts)
     }
   }
 
@@ -107,7 +93,6 @@ package struct Cost {
     let cause = bar.cause.map { ": " + $0 } ?? ""
     return Item(
       sentence: "\(loss.share) DNS lookups \(loss.predicate)\(cause).",
-      brief: bar.cause.map { "no DNS (\($0))" } ?? "DNS: \(loss.figure) \(loss.predicate)",
       lasts: bar.lasts)
   }
 
@@ -132,10 +117,8 @@ package struct Cost {
       bar.isEven || time.isEmpty
       ? "\(figure) pods ready\(time)"
       : "too few pods ready\(time), and \(ready) of \(wanted) at worst"
-    let label = bar.subject.map { $0 + ": " } ?? ""
     return Item(
       sentence: "\(bar.subject ?? "The app") \(verb) \(state).",
-      brief: "\(label)\(bar.lasts && !time.isEmpty ? "still " : "")\(figure) pods\(time)",
       lasts: bar.lasts)
   }
 
@@ -158,7 +141,7 @@ package struct Cost {
       let subject = names == Chart.Lane.selfRepair.names ? "Self-repair" : names.listed
       return Item(
         sentence: "\(subject) \(verbs[names.count - 1]) \(first.state).",
-        brief: "\(names.listed) \(first.lasts ? "still " : "")\(first.state)", lasts: first.lasts)
+        lasts: first.lasts)
     }
   }
 
@@ -170,9 +153,8 @@ package struct Cost {
     let rest = all.count - Self.mostNamed
     let named = all.prefix(Self.mostNamed) + (rest > 0 ? ["\(rest) more"] : [])
     let verb = all.count == 1 ? "is" : "are"
-    let brief = chart.gone.map(\.key.name).unique.only ?? counted(all.count, "object")
     return Item(
-      sentence: "T\(Array(named).listed.dropFirst()) \(verb) gone.", brief: brief + " gone")
+      sentence: "T\(Array(named).listed.dropFirst()) \(verb) gone.")
   }
 
   private var resized: Item? {
@@ -184,7 +166,6 @@ package struct Cost {
       named.map { "\($0.name) now wants \(counted($0.to, "pod")), not \($0.from)." }
       + (rest > 0 ? ["\(counted(rest, "other workload")) changed size too."] : [])
     return Item(
-      sentence: sentences.joined(separator: " "),
-      brief: named.map { "\($0.name) now wants \($0.to)" }.joined(separator: "; "))
+      sentence: sentences.joined(separator: " "))
   }
 }

@@ -76,15 +76,10 @@ extension Step {
     return predicate(.byWorkload, actor.grammar) + reason
   }
 
-  /// For a row that names the actor, from the longest form to the shortest.
+  /// What was done, for a row that names the actor. From the longest form to the shortest.
   package var rowForms: [String] {
-    let own = predicate(.byWorkload, grammar)
-    let reason = isAttempt ? nil : phrase(.byWorkload).reason
-    let reasons = [reason].compactMap(\.self) + comparison
-    let terse =
-      isAttempt ? nil : tersePhrase?.predicate(grammar == .plural ? \.base : \.thirdPerson)
-    return reasons.map { own + ": " + $0 } + [own, predicate(.byKind, grammar)]
-      + [terse].compactMap(\.self)
+    let phrases = [phrase(.byWorkload), phrase(.byKind)] + [tersePhrase].compactMap(\.self)
+    return phrases.map { isAttempt ? "tried to " + $0.predicate(\.base) : $0.predicate(\.past) }
   }
 
   /// The same for a step that is yet to come.

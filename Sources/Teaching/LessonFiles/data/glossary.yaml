@@ -317,8 +317,6 @@ ownTerms:
     means: The step that will come next. Orrery finds it by running a copy of the cluster ahead.
   - term: story
     means: Something that you did, and all the steps that follow from it.
-  - term: COST
-    means: What a story did to the users and the cluster. The chart "What it cost" draws it.
   - term: lane
     means: A row of the chart "What it cost". It has a bar wherever something was wrong.
   - term: self-repair

@@ -22,8 +22,6 @@ extension AppState {
   var next: NextWords {
     let nextStep = status.story.forecast.nextStep.planting(timeline.world)
     var next = NextWords(nextStep, step: nextStep.entry?.unfinished(in: timeline.world))
-    next.settles = status.story.forecast.recoveryTime != nil
-    next.advice = next.settles ? nil : snapshot.health.advice
     next.hasClients = status.clients?.isEmpty == false
     next.isRunning = status.clock.isRunning
     next.looksFurther = status.story.forecast.looksFurther
@@ -32,9 +30,7 @@ extension AppState {
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
     // Whoever goes from step to step is told the next one.
     let isStepping = status.story.isReadingStep && nextStep.entry != nil
-    let ending = StoryEnding(state: self)
-    next.waysOn = isStepping ? [] : ending.waysOn
-    if !next.waysOn.isEmpty, ending.keysFollowAdvice { next.advice = nil }
+    next.waysOn = isStepping ? [] : StoryEnding(state: self).waysOn
     return next
   }
 

@@ -69,6 +69,9 @@ extension AppState {
       }
     }
     followShellInTerminal(after: shell)
+    if self[OverviewScreen.self].isChartOpen, status.story.ending?.hasCost != true {
+      self[OverviewScreen.self].isChartOpen = false
+    }
     if risk == .drillEnded, !isOnCall { guardTyping(ifLost: risk) }
     dropStaleWhatIf()
     if timeline.now != observation.now || snapshot.isStale(timeline.world) { refreshIfDue() }
@@ -97,6 +100,7 @@ extension AppState {
       cursors[.actions].id = nil
       settleCursors()
     case .arrived: notice = nil
+    case .reachedEnding: self[OverviewScreen.self].isChartOpen = true
     case .timelineReplaced:
       adoptTimeline()
       announceReservedKeys()
@@ -128,6 +132,7 @@ extension AppState {
     case .scriptQueued: if !(overlays.last is LogSheet), !hasTerminal { apply(.commandLog) }
     case .misspelt(let line, let meant): offer(meant, for: line)
     case .commandStarted:
+      self[OverviewScreen.self].isChartOpen = false
       guard let command = status.commands.foreground else { return }
       overlays.makeRoom(for: command)
       withCommandLog { $0.begin(in: $1) }

@@ -38,8 +38,11 @@ extension ScreenContext {
     rules = ViewRules(state, on: stage, isOfOtherCluster: other != nil)
     earlierSnapshot = stage == nil ? nil : state.lesson?.start.state.snapshotSavedAt
     next = state.hidesForecasts || other != nil ? nil : state.next
-    chart = other == nil ? StoryEnding(state: state).chart : nil
-    hasEnded = chart != nil && StoryEnding(state: state).ending != nil
+    if other == nil, !state.hidesForecasts, state.status.story.chart?.hasCost == true {
+      chart = state.status.story.chart
+      hasEnded = state.status.story.ending != nil
+      chartKey = state.keys.keys(for: .skipToEnding).first
+    }
     storyChart = { state.status.story.chart }
     isReadingStep = state.status.story.isReadingStep
     sceneEndings = other == nil ? state.status.activity.lesson?.endings ?? [] : []

@@ -73,8 +73,7 @@ struct Footer {
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
     let (dock, below): (Rect, Rect) = above.cut(top: dockRows - bar.height)
     if let notice = state.notice, showsNoticeBelowNext {
-      let top = spareRow.isEmpty ? layout.main.y : spareRow.y
-      let place = Rect(x: 0, y: top, width: width, height: coveredRows)
+      let place = place(of: notice, at: spareRow.isEmpty ? layout.main.y : spareRow.y, in: frame)
       frame.buffer.fill(place, theme.base)
       render(notice.text, theme[notice.role], into: &frame, in: place.inset(horizontal: 1), theme)
       return renderKeys(into: &frame, in: layout.hints, view: view, theme)
@@ -103,6 +102,15 @@ struct Footer {
   private var showsNoticeBelowNext: Bool {
     let isFull = layers.showsPicture && state.sceneStage == nil && keptRows + dockRows == 0
     return isFull && state.overlays.isEmpty && state.status.shell == nil
+  }
+
+  /// On the first row of the pane Nodes, it leaves the title in sight.
+  private func place(of notice: AppState.Notice, at top: Int, in frame: ScreenFrame) -> Rect {
+    let whole = Rect(x: 0, y: top, width: width, height: coveredRows)
+    guard let nodes = frame.geometry.panes[.nodes], whole.bottom > nodes.y else { return whole }
+    let indent = " \(Pane.nodes.title) -".count
+    let rows = TextWidth.of(notice.text) > width - indent - 2 ? 2 : 1
+    return Rect(x: indent, y: top, width: width - indent, height: rows)
   }
 
   func renderKeys(

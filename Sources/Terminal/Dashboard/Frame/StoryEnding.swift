@@ -8,40 +8,26 @@ import Story
 import StoryPlayback
 import TerminalCore
 
-/// Decides when the screen has a story's chart and its COST, and which keys lead on from there.
+/// Says whether a story is over, and which keys lead on from there.
 struct StoryEnding {
   let state: AppState
 
-  private static let widthForOwnPlace: Int = 160
-
-  /// The chart of a story that is over, if that has cost something.
-  var ending: Chart? { end.flatMap { $0.hasCost ? $0 : nil } }
-
   /// While the clock runs, a story's last step is read first.
-  private var end: Chart? {
-    let isReading = state.status.clock.isRunning && state.status.story.isReadingStep
-    return state.hidesForecasts || isReading ? nil : state.status.story.ending
-  }
-
-  /// Whether pods have been replaced or taken away, and no request has noticed.
-  var hasServedAll: Bool {
-    guard let end, !end.hasCost, end.hasServedAll else { return false }
-    return state.snapshot.log.rows.reversed().prefix { $0.step.at >= end.start }.contains {
-      $0.step.kind == .deletesPod || $0.step.kind == .writes(.evict)
-    }
-  }
-
-  /// In a wide window, it grows while the story runs.
-  var chart: Chart? {
-    guard !state.hidesForecasts, state.geometry.view.width >= Self.widthForOwnPlace else {
-      return ending
-    }
-    return state.status.story.chart.flatMap { $0.hasCost ? $0 : nil }
+  var isOver: Bool {
+    let story = state.status.story
+    let isReading = state.status.clock.isRunning && story.isReadingStep
+    guard !state.hidesForecasts, !isReading else { return false }
+    guard story.ending == nil else { return true }
+    // A lesson and a drill have words of their own.
+    guard state.lesson == nil, !state.status.activity.isDrill,
+      case .quiet(let span) = story.forecast.nextStep
+    else { return false }
+    return span >= NextStep.horizon
   }
 
   /// From the longest form to the shortest. Empty unless the story is over, and has left something.
   var waysOn: [String] {
-    guard end != nil else { return [] }
+    guard isOver else { return [] }
     let faults = state.observation.faults
     guard let newest = faults.last else { return withUndo(waysToPutBack) }
     let all = faults.count == 2 ? "both faults" : "all \(faults.count) faults"
@@ -54,15 +40,6 @@ struct StoryEnding {
       forms = (faults.count > 1 ? [both] : []) + ["Press f to \(own.repairWords)"] + forms.suffix(1)
     }
     return withUndo(forms)
-  }
-
-  /// Whether Why would only advise what those keys do: to release a loop, or to power the only master on.
-  var keysFollowAdvice: Bool {
-    if case .controller(.held)? = state.snapshot.health.obstacle { return true }
-    guard case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
-      case .onlyMasterOff(let master) = quorum.cause
-    else { return false }
-    return state.observation.faults.map(\.target) == [.host(master)]
   }
 
   private var waysToPutBack: [String] {

@@ -9,8 +9,7 @@ import StoryPlayback
 import TerminalCore
 import Widgets
 
-/// LAST, NOW and NEXT: what has just happened, what is so, and who acts next and when. At the end of a
-/// story, COST takes LAST's place.
+/// LAST, NOW and NEXT: what has just happened, what is so, and who acts next and when.
 struct StoryLines {
   let state: AppState
 
@@ -37,7 +36,6 @@ struct StoryLines {
 
   private enum Label: String {
     case last = "LAST"
-    case cost = "COST"
     case now = "NOW"
     case next = "NEXT"
   }
@@ -48,8 +46,6 @@ struct StoryLines {
     case facts([Statement])
     /// The sweep tests its next step against a copy that runs ahead.
     case forecast(NextWords)
-    /// Read from a chart.
-    case cost(Cost)
     /// About Orrery itself, in place of words about the cluster.
     case notice([String])
 
@@ -57,7 +53,6 @@ struct StoryLines {
       switch self {
       case .facts(let statements): statements
       case .forecast(let next): next.sentences.map { Statement(unchecked: $0) }
-      case .cost(let cost): cost.forms.map { Statement(unchecked: $0) }
       case .notice(let texts): texts.map { Statement(unchecked: $0) }
       }
     }
@@ -125,21 +120,15 @@ struct StoryLines {
   func render(_ canvas: inout Canvas, in rect: Rect) -> Rect {
     guard !rect.isEmpty else { return .zero }
     let columns = rect.width - ScreenLayout.labelWidth - 1
-    let ending = StoryEnding(state: state).ending
-    let hasEnded = ending != nil
-    let isConcluded = hasEnded && !state.status.story.isReadingStep
-    var lines = [present(&canvas, hasEnded: hasEnded), future(&canvas)]
-    if state.sceneStage == nil, !isConcluded { lines.insert(past(canvas), at: 0) }
-    // At a pause on the last step, COST stands below that step if no other line needs the row.
-    let neededRows = lines.count + lines.count { $0.isCut(at: columns) }
-    if let ending, isConcluded || neededRows < rect.height {
-      lines.insert(cost(of: ending, canvas), at: isConcluded ? 0 : 1)
-    }
+    var lines = [present(&canvas), future(&canvas)]
+    if state.sceneStage == nil { lines.insert(past(canvas), at: 0) }
+
+    let isAtRest = StoryEnding(state: state).isOver
     let freeRows = rect.height - lines.count
     let isOnlyFreeRow = freeRows == 1 && canvas.frame.buffer.height < Footer.heightForOwnRow
     let isTakenBySuggestion = isOnlyFreeRow && state.isSuggesting && state.hint != nil
     // The picture has the reason in its decision, so LAST leaves the only spare row free.
-    let leavesRowFree = isOnlyFreeRow && state.showsPicture && !isConcluded
+    let leavesRowFree = isOnlyFreeRow && state.showsPicture && !isAtRest
 
     var spare = isTakenBySuggestion ? 0 : freeRows
     func wrap(_ index: Int) {
@@ -150,8 +139,8 @@ struct StoryLines {
     // A line that would be cut gets a second row first.
     for index in lines.indices.reversed() where lines[index].isCut(at: columns) { wrap(index) }
     if !leavesRowFree {
-      // Then LAST gets one for its reason, and the conclusion gets any other that it can use.
-      let takers = hasEnded ? lines.indices.filter { lines[$0].label != .next } : [0]
+      // Then LAST gets one for its reason, but NOW comes first once the story is over.
+      let takers = isAtRest ? lines.indices.filter { lines[$0].label != .next }.reversed() : [0]
       for index in takers where lines[index].wantsRow(at: columns) { wrap(index) }
     }
 
@@ -265,13 +254,6 @@ struct StoryLines {
     return counted
   }
 
-  /// It is green only if the header says converged.
-  private func cost(of chart: Chart, _ canvas: borrowing Canvas) -> Line {
-    let role: Role =
-      if chart.isHarmed { .error } else if state.isShownConverged { .ok } else { .warn }
-    return Line(.cost, role, .cost(Cost(of: chart)), style: canvas.colour(.title).adding(.bold))
-  }
-
   /// In a lesson, they keep to the terms that the learner knows.
   private func captions(of step: Step, with others: [Step] = []) -> [Statement] {
     func forms(_ step: Step) -> [Statement] {
@@ -289,16 +271,11 @@ struct StoryLines {
     return [Array(withLastReason), bare].compactMap(Statement.init(joining:)) + own
   }
 
-  private func present(_ canvas: inout Canvas, hasEnded: Bool) -> Line {
+  private func present(_ canvas: inout Canvas) -> Line {
     let context = canvas.context
     let mood = mood(context)
     canvas.frame.isGreen = mood == .ok
-    let health = context.snapshot.health
-    let facts =
-      hasEnded ? Aftermath(health, state.timeline.world, context.observation).forms : health.present
-    let served = StoryEnding(state: state).hasServedAll ? facts.prefix(1) : []
-    let withRequests = served.map { Statement($0.text + " No request failed.", $0.claims) }
-    let words = notice(context).map(Words.notice) ?? .facts(withRequests + facts)
+    let words = notice(context).map(Words.notice) ?? .facts(context.snapshot.health.present)
     return Line(.now, mood, words, style: canvas.colour(.text))
   }
 

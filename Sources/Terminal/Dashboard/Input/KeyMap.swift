@@ -16,7 +16,7 @@ enum KeyMap {
         "next-step", "Next step", .time, [.char("N")], [.main, .popup], priority: 9,
         .nextMoment),
       KeyMapEntry(
-        "skip", "Skip to the story's end", .time, [.char("}")], [.main], .skipToEnding),
+        "skip", "Skip to the story's cost", .time, [.char("}")], [.main], .skipToEnding),
       KeyMapEntry(
         "next-reconcile", "Next reconcile", .time, [.char("R")], [.main, .popup], .nextReconcile),
       KeyMapEntry(

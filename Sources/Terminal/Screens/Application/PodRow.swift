@@ -64,7 +64,7 @@ struct PodRow {
       case (.notReady, _):
         picture.context.cluster.hasFailedProbe(tile.key)
           ? ["fails its probe", "probe fails"] : ["not ready"]
-      default: PodMark(tile.facts).words
+      default: PodTiles(cluster: view.picture, picture: picture).statusWords(of: tile)
       }
     return restarts > 0 ? [(states.prefix(1) + [times]).joined(separator: ", ")] + states : states
   }
@@ -86,7 +86,7 @@ struct PodRow {
       forms.first { $0.0.count + $0.1.count + ($0.0.isEmpty || $0.1.isEmpty ? 2 : 3) <= width }
       ?? (isNodeAtFault
         ? (names.last ?? "", tile.facts.real == .off ? "is down" : "cut off")
-        : (states.isEmpty ? short : names[names.count - 1], states.last ?? ""))
+        : states.last { $0.count + 2 <= width }.map { ("", $0) } ?? (short, ""))
     var role = PodMark(tile.facts).role
     if role == .text { role = restarts > 0 ? .warn : .dim }
     if failure(of: tile) != nil { role = .error }

@@ -48,9 +48,11 @@ package final class ScreenContext {
   package var earlierSnapshot: Tick?
   /// The latest story's samples, whether or not it has cost anything.
   package var storyChart: () -> Chart? = { nil }
-  /// The chart to draw: at the end of a story that has cost something, or all along in a wide window.
+  /// The same if it has cost something, and whether that story is over.
   @Shared package var chart: Chart? = nil
   package var hasEnded: Bool = false
+  /// The key that opens it.
+  package var chartKey: Key?
   /// Whether a step is held on the screen.
   package var isReadingStep: Bool = false
   /// What a lesson's scene has cost, once it has played.

@@ -12,7 +12,7 @@ struct ControlRows: RowSource {
     self.status = status
     picture = context.picture(after: last?.picture)
     let actions = context.snapshot.log.rows
-    var board = LoopBoard(picture, actions: actions, isWhole: true, context)
+    var board = LoopBoard(picture, actions: actions, context)
     let busy = status.rows.filter { row in
       row.controller.queued + row.controller.inWork > 0 || !row.controller.lastDecision.isEmpty
     }

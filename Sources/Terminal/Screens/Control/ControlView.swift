@@ -42,14 +42,18 @@ struct ControlView {
     let leader = model.managers.first { $0.view.isLeader && $0.role == .controllerManager }
     let place = leader.map { canvas.span("controllers on \($0.host)", .dim) }
     let theme = canvas.theme
-    let band = LoopBand(
-      board: rows.board, columns: LoopBand.Columns(width: rect.width, isFullSize: true),
-      pane: .controllers
-    ) { [rows] row in
+    let body = canvas.framed(
+      .controllers, in: rect, title: Pane.actions.title,
+      subtitle: [place ?? canvas.span("no leader", .error)])
+    let longestName = rows.board.rows.map(\.label.count).max() ?? 0
+    let nameWidth = min(longestName + 3, rect.width / 4)
+    let list = LoopRows(board: rows.board, pane: .controllers, nameWidth: nameWidth) {
+      [rows] row in
       guard let work = rows.work(of: row.id) else { return Span("") }
       return work == 0 ? Span("idle", theme[.dim]) : Span("\(work) to do", theme[.warn])
     }
-    band.render(&canvas, in: rect, subtitle: [place ?? canvas.span("no leader", .error)])
+    list.render(&canvas, in: body.cut(left: 1).rest)
+    list.markRows(&canvas, in: body)
   }
 
   // MARK: Caches

@@ -22,6 +22,7 @@ package struct ScreenGeometry: Sendable, Hashable {
   /// That of the theme in which the frame was drawn.
   package var alphabet: Glyphs.Alphabet = .unicode
   package var panes: [Pane: Rect] = [:]
+  var isChartOverPanes: Bool = false
   /// The number of visible rows in each pane.
   package var rows: [Pane: Int] = [:]
   package var tables: [Pane: Table.Geometry] = [:]

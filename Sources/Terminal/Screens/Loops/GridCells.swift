@@ -9,13 +9,7 @@ struct GridCells {
   /// Whether the stored rows are out of date, or cannot change.
   let dimsStoredRows: Bool
 
-  private var gap: Int {
-    switch plan.form {
-    case .spaced: GridPlan.gap
-    case .packed, .bars: 1
-    case .summary: 0
-    }
-  }
+  private var gap: Int { plan.form == .summary ? 0 : GridPlan.gap }
 
   func renderHeadings(_ canvas: inout Canvas, in rect: Rect, onRule: Bool) {
     var x = rect.x
@@ -29,7 +23,9 @@ struct GridCells {
       return put([counted(count, "workload"), ""].fitting(rect.width), canvas.theme[.text])
     }
     for block in plan.blocks {
-      put(block.heading, colour(of: block, block.columns.first, canvas).adding(.bold))
+      put(
+        padded(block.heading, block.width),
+        colour(of: block, block.columns.first, canvas).adding(.bold))
       x += block.width + gap
     }
     x += 1 - gap
@@ -77,21 +73,20 @@ struct GridCells {
     // The last cell is the worst, however few pods are like it.
     let shown = (1...length).map { filled[max($0 * filled.count / length - 1, 0)] }
     put(shown.map { sign(of: $0, in: block, loop, canvas) }, &canvas, in: bar)
-    let count = block.columns.count { $0[loop].isPresent }
+    let count = block.columns.count { $0[loop].isPresent && $0[loop].mark(in: loop) != .keptGoing }
     put([Span(" \(count)", canvas.colour(.text))], &canvas, in: figure)
   }
 
   private func sign(
     of column: LoopGrid.Column, in block: GridPlan.Block, _ loop: Loop, _ canvas: borrowing Canvas
   ) -> Span {
-    guard let (mark, role) = column[loop].mark(in: loop) else { return Span(" ") }
+    guard let mark = column[loop].mark(in: loop) else { return Span(" ") }
     let own: Style =
       switch mark {
       case _ where dimsStoredRows && loop.isStored: canvas.colour(.dim)
       case .ready, .asked: colour(of: block, column, canvas)
       case .starting: canvas.colour(.warn).adding(.bold)
-      case .stopping: canvas.colour(.warn)
-      default: canvas.colour(role)
+      default: canvas.colour(mark.role)
       }
     return Span(mark.sign(canvas.glyphs), own)
   }
@@ -107,34 +102,38 @@ struct GridCells {
 
 extension LoopGrid.Cell {
   /// Nil for a blank.
-  package func mark(in loop: Loop) -> (mark: Mark, role: Role)? {
-    let mark: Mark
+  package func mark(in loop: Loop) -> Mark? {
     switch self {
     case .blank: return nil
-    case .asked: mark = .asked
-    case .lacks: mark = .starting
-    case .wanted: mark = .missing
+    case .asked: return .asked
+    case .lacks: return .starting
+    case .ended: return .ready
     case .has(let pod):
       let sendsRequests = loop == .endpoints || loop == .proxy
-      mark = sendsRequests && !pod.canAnswer ? .keptDead : PodMark(pod).square
-    case .pod(let pod):
-      let look = PodMark(pod)
-      return (look.mark, look.role)
+      if sendsRequests, !pod.canAnswer { return .keptDead }
+      if pod.stored == .terminating || pod.stored == .absent { return .keptGoing }
+      return pod.isUnableToServe ? .keptDead : .ready
     }
-    return (mark, mark.role)
+  }
+}
+
+extension PodFacts {
+  /// A pod that has yet to start is not.
+  fileprivate var isUnableToServe: Bool {
+    guard real != .off else { return true }
+    let isWhole = canAnswer && real != .partlyRunning
+    return switch stored {
+    case .ready, .crashed: !isWhole
+    case .notReady: !canAnswer
+    case .unscheduled, .starting, .failing, .completed, .terminating, .absent: false
+    }
   }
 }
 
 extension LoopGrid.Column {
   /// Where several cells share a place, the highest is drawn.
   fileprivate func rank(in loop: Loop) -> Int {
-    switch self[loop].mark(in: loop)?.mark {
-    case nil: 0
-    case .asked?, .ready?, .done?: 1
-    case .missing?: 2
-    case .keptGoing?, .stopping?: 3
-    case .starting?: 4
-    default: 5
-    }
+    let order: [Mark?] = [nil, .asked, .ready, .keptGoing, .starting, .keptDead]
+    return order.firstIndex(of: self[loop].mark(in: loop)) ?? 0
   }
 }

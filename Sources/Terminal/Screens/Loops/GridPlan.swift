@@ -31,13 +31,11 @@ struct GridPlan {
 
   static let gap: Int = 2
 
-  var showsEveryPod: Bool { hidden == 0 && (form == .spaced || form == .packed) }
-
   init(_ board: LoopBoard, width: Int) {
     let all = board.grid.workloads
     let strays =
       board.grid.strays.isEmpty
-      ? [] : [Block(workload: nil, columns: board.grid.strays, headings: ["?"])]
+      ? [] : [Block(workload: nil, columns: board.grid.strays, headings: ["deleted", "gone"])]
     if fit(all.flatMap(Self.blocks) + strays, into: width) { return }
     let wanted =
       all.filter { board.subject.contains($0.reference) }
@@ -81,8 +79,7 @@ struct GridPlan {
         block.heading = block.headings.fitting(block.width)
         return block
       }
-      let gap = form == .spaced ? Self.gap : 1
-      guard sized.reduce(-gap, { $0 + $1.width + gap }) <= width else { continue }
+      guard sized.reduce(-Self.gap, { $0 + $1.width + Self.gap }) <= width else { continue }
       blocks = sized
       self.form = form
       return true
@@ -113,15 +110,12 @@ struct GridPlan {
         Block(workload: workload, columns: workload.columns, headings: headings(of: workload))
       ]
     }
-    // The first heading says how many pods serve, of whichever version.
-    let names = headings(of: workload)
-    let count = "\(workload.working)/\(workload.desired)"
+    let names = headings(of: workload).dropFirst()
     return workload.groups.enumerated().map { place, columns in
       let version = "v\(columns[0].revision)"
-      let first = ["\(names[2]) \(count) \(version)", "\(count) \(version)"]
       return Block(
         workload: workload, columns: columns,
-        headings: place == 0 ? [first[0], first[0], first[1]] : [version])
+        headings: place == 0 ? names.map { "\($0) \(version)" } : [version])
     }
   }
 }

@@ -24,8 +24,8 @@ struct LoopBoard: Sendable {
     let actor: Actor
     /// Nil for an actor that cannot be selected.
     let id: RowID?
-    var label: String
-    /// Its latest action in the story.
+    let label: String
+    /// Its latest action.
     var action: Action?
     /// Its last decision, which need not have been a step.
     var decision: String?
@@ -35,42 +35,37 @@ struct LoopBoard: Sendable {
   /// The workloads that the user has last changed.
   let subject: Set<ObjectReference>
   private(set) var rows: [Row]
-  /// The latest step of anyone who has no row.
+  /// The latest step, since the user's, of anyone who has no row.
   private(set) var otherAction: Action?
+  let lastUserStep: TraceID
 
   private static let workloadControllers: [String] = [
     "replicaset", "statefulset", "daemonset", "job", "replicationcontroller",
   ].map { $0 + "-controller" }
 
-  /// - Parameters:
-  ///   - actions: oldest first.
-  ///   - isWhole: whether the words reach back beyond the user's last action.
+  /// - Parameter actions: oldest first.
   init(
     _ picture: ClusterPicture, actions: some BidirectionalCollection<ActionLog.Row>,
-    isWhole: Bool = false, _ context: ScreenContext
+    _ context: ScreenContext
   ) {
     let grid = context.cluster.loopGrid(picture)
     self.grid = grid
     subject = Set(picture.workloads.filter(\.isSubject).map(\.reference))
+    let steps = actions.reversed().lazy.map(\.latest)
+    lastUserStep = steps.first { $0.actor == .user || $0.actor == .opening }?.id ?? .none
     // System pods have no columns.
-    let all = actions.reversed().lazy.map(\.latest).filter { step in
-      step.actor == .user || !step.targets.contains(where: \.reference.key.isSystemComponent)
+    let own = steps.filter { step in
+      step.actor != .user && step.actor != .opening
+        && !step.targets.contains(where: \.reference.key.isSystemComponent)
     }
-    let story = Array(
-      isWhole ? all.prefix { _ in true } : all.prefix { $0.actor != .user && $0.actor != .opening })
+
     let maker = Self.maker(in: grid, subject: subject, context)
     rows = Loop.allCases.map { Self.row(of: $0, maker: maker) }
     for (index, row) in rows.enumerated() {
-      let isStuck = row.loop.map { grid.cells(in: $0).contains(.lacks) } == true
-      let refusal = isStuck ? all.first { $0.actor == row.actor } : nil
-      let step =
-        story.first { $0.actor == row.actor } ?? refusal.flatMap { $0.isTrouble ? $0 : nil }
-      rows[index].action = step.map(Action.init)
+      rows[index].action = own.first { $0.actor == row.actor }.map(Action.init)
     }
-    if Set(grid.workloads.compactMap(\.controller)).count > 1 {
-      rows[Loop.replicas.rawValue].label += " +"
-    }
-    let other = story.first { [rows] step in !rows.contains { $0.actor == step.actor } }
+    let since = own.prefix { [lastUserStep] in $0.id > lastUserStep }
+    let other = since.first { [rows] step in !rows.contains { $0.actor == step.actor } }
     otherAction = other.map(Action.init)
   }
 
@@ -92,12 +87,6 @@ struct LoopBoard: Sendable {
       }
     }
     otherAction = nil
-  }
-
-  /// Whether it is the Deployments' row, and all the workloads are of other kinds.
-  func isUnused(_ row: Row) -> Bool {
-    row.loop == .deployment && !grid.workloads.isEmpty
-      && !grid.workloads.contains { $0.reference.kind == .deployment }
   }
 
   func index(of id: RowID) -> Int? { rows.firstIndex { $0.id == id } }

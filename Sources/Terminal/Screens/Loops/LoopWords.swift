@@ -1,96 +1,99 @@
 import Basics
+import Engine
 import Inspection
-import KubeAPI
 import Story
 import TerminalCore
 
-/// What stands beside a loop's row: why it cannot work, what it is about to do, or what it has done.
-/// All of it is recorded, or counted from the row's cells.
+/// What an actor's row says: why it cannot work, what it is about to do, or what it has done.
 struct LoopWords {
+  struct Entry {
+    let actor: String
+    /// From the longest form to the shortest.
+    var forms: [String] = []
+    var role: Role = .dim
+    /// Nil unless it tells what has been done.
+    var age: TimeSpan?
+    var isNext: Bool = false
+    var isHeld: Bool = false
+  }
+
   let board: LoopBoard
   let context: ScreenContext
 
-  /// The step that LAST tells, while it is news.
-  var litStep: Step? { context.pass?.step ?? context.step }
+  /// An action is dim from this age on, or once the user has done something else.
+  private static let oldAge: TimeSpan = .minutes(1)
 
-  var nextStep: Step? {
+  /// The step that LAST tells, while it is news.
+  private var litStep: Step? { context.pass?.step ?? context.step }
+
+  private var nextStep: Step? {
     guard let next = context.next, !next.passesOverStep, context.pass == nil else { return nil }
     return next.step
   }
 
-  /// Why nothing that is stored can be trusted or changed.
-  var standstill: String? {
-    let health = context.snapshot.health
-    if let reason = health.frozenBy { return "frozen: " + reason }
-    return health.staleCaches.isEmpty ? nil : "stale caches"
-  }
-
   func isLit(_ row: LoopBoard.Row) -> Bool { litStep?.actor == row.actor }
 
-  func isNext(_ row: LoopBoard.Row) -> Bool { nextStep?.actor == row.actor }
-
-  func isHeld(_ row: LoopBoard.Row) -> Bool {
-    context.observation.faults.contains { $0.target == row.id?.heldLoop }
-  }
-
-  /// From the longest form to the shortest.
-  func words(of row: LoopBoard.Row) -> (forms: [String], role: Role) {
-    guard !context.rules.isPuzzling else { return ([], .dim) }
-    if isHeld(row) { return (["is held, and does nothing", "held"], .error) }
-    if let step = litStep, isLit(row) { return (step.rowForms, step.isTrouble ? .warn : .title) }
-    if let step = nextStep, isNext(row) { return (timed(step.futureRowForms), .info) }
-    if let standstill, row.loop?.isStored != false {
-      return (row.loop == .deployment ? [standstill, "frozen"] : [], .error)
+  func entry(of row: LoopBoard.Row) -> Entry {
+    guard !context.rules.isPuzzling else { return Entry(actor: row.label) }
+    if context.observation.faults.contains(where: { $0.target == row.id?.heldLoop }) {
+      let forms = ["is held, and does nothing", "is held"]
+      return Entry(actor: row.label, forms: forms, role: .error, isHeld: true)
     }
+    if let news = news(of: row.actor, named: row.label) { return news }
     if let role = row.id?.loopRole, role.isControlPlane, !context.cluster.isAtWork(role) {
-      return (["no \(role.longName) leads", "no leader"], .error)
+      return Entry(
+        actor: row.label, forms: ["no \(role.longName) leads", "no leader"], role: .error)
     }
-    if let loop = row.loop, let counted = deadPods(in: loop) { return counted }
     let notes = row.loop.map(notes) ?? []
-    guard let action = row.action, !hasWarning(row.loop) else {
-      return (notes + [row.decision].compactMap(\.self), hasWarning(row.loop) ? .warn : .dim)
+    guard !hasWarning(row.loop) else { return Entry(actor: row.label, forms: notes, role: .warn) }
+    guard let action = row.action else {
+      return Entry(actor: row.label, forms: notes + [row.decision].compactMap(\.self))
     }
-    let noted = notes.prefix(1).flatMap { note in action.forms.map { "\($0); \(note)" } }
-    return (noted + action.forms, action.step.isTrouble ? .warn : .text)
+    var done = entry(of: action, named: row.label)
+    done.forms =
+      notes.prefix(1).flatMap { note in done.forms.map { "\($0); \(note)" } } + done.forms
+    return done
   }
 
-  /// For anyone who has no row. That actor comes first.
-  var others: (actor: String, forms: [String], role: Role, isLit: Bool, isNext: Bool)? {
-    func lacksRow(_ step: Step) -> Bool {
-      step.actor != .user && !board.rows.contains { $0.actor == step.actor }
+  /// For anyone who has no row.
+  var others: Entry? {
+    func lacksRow(_ actor: Actor) -> Bool {
+      actor != .user && actor != .opening && !board.rows.contains { $0.actor == actor }
     }
     guard !context.rules.isPuzzling else { return nil }
-    if let step = litStep, lacksRow(step) {
-      return (step.actor.name, step.rowForms, .title, true, false)
+    if let actor = [litStep, nextStep].compactMap({ $0?.actor }).first(where: lacksRow) {
+      return news(of: actor, named: actor.name)
     }
-    if let step = nextStep, lacksRow(step) {
-      return (step.actor.name, timed(step.futureRowForms), .info, false, true)
-    }
-    return board.otherAction.flatMap {
-      lacksRow($0.step) ? ($0.step.actor.name, $0.forms, .text, false, false) : nil
-    }
+    return board.otherAction.map { entry(of: $0, named: $0.step.actor.name) }
   }
+
+  /// Nil unless LAST or NEXT is about this actor.
+  private func news(of actor: Actor, named name: String) -> Entry? {
+    let isNext = nextStep?.actor == actor
+    if let step = litStep, step.actor == actor {
+      let role: Role = step.isTrouble ? .warn : .title
+      return Entry(
+        actor: name, forms: step.rowForms, role: role, age: age(of: step), isNext: isNext)
+    }
+    guard let step = nextStep, isNext else { return nil }
+    return Entry(actor: name, forms: timed(step.futureRowForms), role: .info, isNext: true)
+  }
+
+  private func entry(of action: LoopBoard.Action, named name: String) -> Entry {
+    let age = age(of: action.step)
+    let isOld = age >= Self.oldAge || action.step.id < board.lastUserStep
+    let role: Role = isOld ? .dim : action.step.isTrouble ? .warn : .text
+    return Entry(actor: name, forms: action.forms, role: role, age: age)
+  }
+
+  private func age(of step: Step) -> TimeSpan { max(context.now - step.at, .zero) }
 
   private func timed(_ forms: [String]) -> [String] {
-    guard let countdown = context.next?.countdown(at: context.now) else { return forms }
+    guard let countdown = context.next?.countdown(at: context.now) else {
+      return forms + ["acts next"]
+    }
     let time = " in " + context.timeLeft(of: countdown)
     return forms.map { $0 + time } + forms + ["acts" + time]
-  }
-
-  private func deadPods(in loop: Loop) -> (forms: [String], role: Role)? {
-    // A pod that is cut off is red too, and yet runs.
-    let count = board.grid.cells(in: loop).count { cell in
-      guard case .has(let pod) = cell, !pod.real.hasContainer else { return false }
-      return cell.mark(in: loop)?.mark == .keptDead
-    }
-    let pods = counted(count, "dead pod")
-    return switch loop {
-    case _ where count == 0: nil
-    case .replicas: (["still counts " + pods], .text)
-    case .endpoints: (["still lists \(pods) as ready", "still lists " + pods], .text)
-    case .proxy: (["sends requests to " + pods, "routes to " + pods], .error)
-    case .deployment, .scheduler, .kubelets: nil
-    }
   }
 
   private func hasWarning(_ loop: Loop?) -> Bool {

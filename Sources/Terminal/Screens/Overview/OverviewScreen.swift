@@ -18,6 +18,8 @@ package struct OverviewScreen: Screen {
 
   /// The loop whose decision covers the words.
   private var opened: RowID?
+  /// Whether the user has opened the chart over the panes.
+  package var isChartOpen: Bool = false
 
   package init() {}
 
@@ -47,23 +49,24 @@ package struct OverviewScreen: Screen {
       return [.arrange, .zoom, Self.toggle].map { ScreenKey($0) { _ in [.say(advice)] } }
     }
     let isApplication = layout == .application
-    let layouts = [
-      ScreenKey<Self>(
-        .arrange, hint: layout == .tables ? "Picture" : "Tables", priority: 4,
-        help: "Show tables, or the picture"
-      ) {
-        $0.layout = layout == .tables ? .picture : .tables
-        return []
-      },
-      ScreenKey<Self>(
-        Self.toggle, hint: isApplication ? "Machines" : "App",
-        priority: layout == .tables ? 3 : isApplication ? 9 : 7,
-        help: isApplication ? "Show the machines" : "Show the application"
-      ) {
-        $0.layout = isApplication ? .picture : .application
-        return [.focus(isApplication ? .nodes : .pods)]
-      },
-    ]
+    let layouts =
+      chartKeys(context) + [
+        ScreenKey<Self>(
+          .arrange, hint: layout == .tables ? "Picture" : "Tables", priority: 4,
+          help: "Show tables, or the picture"
+        ) {
+          $0.layout = layout == .tables ? .picture : .tables
+          return []
+        },
+        ScreenKey<Self>(
+          Self.toggle, hint: isApplication ? "Machines" : "App",
+          priority: layout == .tables ? 3 : isApplication ? 9 : 7,
+          help: isApplication ? "Show the machines" : "Show the application"
+        ) {
+          $0.layout = isApplication ? .picture : .application
+          return [.focus(isApplication ? .nodes : .pods)]
+        },
+      ]
     if isApplication {
       return layouts
         + [.focusNext, .focusPrevious].map {
@@ -82,6 +85,15 @@ package struct OverviewScreen: Screen {
       + ScreenKey.sideways { step in
         { _ in [.select(.nodes, index: context.cursor(.nodes).index + step)] }
       }
+  }
+
+  private func chartKeys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    guard isChartOpen, context.geometry.isChartOverPanes else { return [] }
+    let close = ScreenKey<Self>(.back) {
+      $0.isChartOpen = false
+      return []
+    }
+    return [close]
   }
 
   private func loopKeys(_ context: ScreenContext) -> [ScreenKey<Self>] {
@@ -117,7 +129,9 @@ package struct OverviewScreen: Screen {
     if let rows, let stage = canvas.context.parts.stage {
       return StageView(rows: rows, stage: stage).render(&canvas, in: rect)
     }
-    if let rows { return PictureView(rows: rows).render(&canvas, in: rect) }
+    if let rows {
+      return PictureView(rows: rows, isChartOpen: isChartOpen).render(&canvas, in: rect)
+    }
     OverviewView(layout: TableLayout(canvas, in: rect), tables: tables).render(&canvas)
   }
 }

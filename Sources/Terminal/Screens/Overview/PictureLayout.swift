@@ -24,6 +24,7 @@ struct PictureLayout {
   private static let leastPane: Int = 2
   private static let applicationRows: Int = 9
   private static let chartRows: Int = ChartView.mostRows + 2
+  private static let leastChartRows: Int = ChartView.mostRows
 
   init(_ rows: PictureRows, _ context: ScreenContext, in view: Rect) {
     hasLoops = rows.board != nil
@@ -103,7 +104,11 @@ struct PictureLayout {
 
   private mutating func placeBelow(in rect: Rect) {
     guard !hasLoops || rect.height < LoopBand.leastRows else {
-      let (loops, etcd) = rect.cut(right: min(max(rect.width / 5, 15), 30))
+      let spare = rect.height - LoopBand.usualRows
+      let chartRows = spare >= Self.leastChartRows ? min(spare, Self.chartRows) : 0
+      let (panes, chart) = rect.cut(bottom: chartRows)
+      let (loops, etcd) = panes.cut(right: min(max(rect.width / 5 - 1, 15), 30))
+      frames[.chart] = chart
       frames[.loops] = loops
       frames[.etcd] = etcd
       return

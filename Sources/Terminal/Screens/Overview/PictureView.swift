@@ -10,6 +10,7 @@ struct PictureView {
   let rows: PictureRows
   /// In slow motion, they take the place of the actions.
   var hops: HopList?
+  var isChartOpen: Bool = false
 
   private var picture: ClusterPicture { rows.picture }
 
@@ -32,17 +33,34 @@ struct PictureView {
       WorkloadsPane(picture: picture, sketch: rows.sketch)
         .render(&canvas, in: place, takesFocus: places[.application] == nil)
     }
-    let isEtcdCovered = places[.loops].map { renderLoops(&canvas, in: $0, beside: places) } == true
+    let covered = coveredByChart(places, context)
+    var isEtcdCovered = false
+    if let place = places[.loops], covered != .loops {
+      isEtcdCovered = renderLoops(&canvas, in: place, beside: places)
+    }
     if let place = places[.etcd], !isEtcdCovered {
       MemberRows(picture: picture, path: rows.machines.path).render(&canvas, in: place)
     }
-    if let place = places[.actions] {
-      renderActions(&canvas, in: place, hasChart: places[.chart] != nil)
+    if let place = places[.actions], covered != .actions {
+      renderActions(&canvas, in: place, isBesideLoops: places[.loops] != nil)
     }
-    if let place = places[.chart], let chart = context.chart, hops == nil {
+    canvas.frame.geometry.isChartOverPanes = covered != nil
+    if covered == nil, places[.chart] == nil, hops == nil { ChartPane.offer(&canvas) }
+    if let place = places[covered ?? .chart], let chart = context.chart, hops == nil {
       ChartPane(chart: chart).render(&canvas, in: place)
     }
     nameSelectionIfUnmarked(&canvas)
+  }
+
+  /// The pane over which the user has opened the chart.
+  private func coveredByChart(_ places: [PictureLayout.Place: Rect], _ context: ScreenContext)
+    -> PictureLayout.Place?
+  {
+    let wantsDecision = context.focus == .actions || context.pass != nil || rows.openedLoop != nil
+    guard isChartOpen, context.chart != nil, places[.chart] == nil, !wantsDecision else {
+      return nil
+    }
+    return [.loops, .actions].first { places[$0] != nil }
   }
 
   private func renderApplication(_ canvas: inout Canvas, in rect: Rect, isAlone: Bool) {
@@ -73,20 +91,13 @@ struct PictureView {
     return false
   }
 
-  private func renderActions(_ canvas: inout Canvas, in rect: Rect, hasChart: Bool) {
+  private func renderActions(_ canvas: inout Canvas, in rect: Rect, isBesideLoops: Bool) {
     if let hops { return hops.render(&canvas, in: rect) }
-    let context = canvas.context
-    let fitsChart = rect.width - 2 >= ChartView.leastWidth && rect.height > ChartView.leastRows
-    if let chart = context.chart, context.hasEnded, !hasChart, fitsChart, context.pass == nil,
-      !canvas.isFocused(.actions), !context.isZoomed
-    {
-      return ChartPane(chart: chart).render(&canvas, in: rect)
-    }
     if let newest = rows.actions.last {
       canvas.spot(.action(newest.step.record), of: .actions, in: rect.row(0))
     }
     DecisionPane(actions: rows.actions, decision: rows.decision).render(
-      &canvas, in: rect, title: hasChart && rows.board != nil ? "Steps, newest first" : nil)
+      &canvas, in: rect, title: isBesideLoops ? "Steps, newest first" : nil)
   }
 
   /// Keys act on what is selected, even if the picture has no room for it.

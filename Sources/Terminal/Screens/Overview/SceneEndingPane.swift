@@ -27,7 +27,7 @@ struct SceneEndingPane {
     let columns = (inner.width + Self.gap) / max(all.count, 1) - Self.gap
     let headingRows = all.count > 1 ? 1 : 0
     guard inner.height > ChartView.leastRows, columns >= ChartView.leastWidth else {
-      return renderSentences(all, &canvas, in: area)
+      return renderBars(all, &canvas, in: area)
     }
     for (index, ending) in all.enumerated() {
       let place = inner.cut(left: index * (columns + Self.gap)).rest.cut(left: columns).left
@@ -36,14 +36,10 @@ struct SceneEndingPane {
     }
   }
 
-  /// COST's sentence stands in for a chart that has no room.
-  private func renderSentences(_ all: [SceneEnding], _ canvas: inout Canvas, in rect: Rect) {
-    let rows = max(rect.height / max(all.count, 1), 1)
+  /// Stands in for charts that have no room.
+  private func renderBars(_ all: [SceneEnding], _ canvas: inout Canvas, in rect: Rect) {
     let lines = all.map { ending in
-      let name = all.count > 1 ? ending.topology.title + ": " : ""
-      let forms = Cost(of: ending.chart).forms.map { name + $0 }
-      let fitting = forms.first { TextWidth.wrapped($0, columns: rect.width - 2).count <= rows }
-      return SheetLine(fitting ?? forms[forms.count - 1], .title)
+      SheetLine((all.count > 1 ? ending.topology.title + ": " : "") + ending.chart.barList, .title)
     }
     canvas.paragraphs(lines, in: rect)
   }

@@ -71,7 +71,7 @@ package struct StageView {
     renderMiddle(&canvas, in: take(min(middle, max(rest.height - loops - leastActions, 2))))
     if let board = rows.board {
       let place = take(min(LoopBand.usualRows, max(rest.height - leastActions, LoopBand.leastRows)))
-      LoopBand(board: board, columns: LoopBand.Columns(width: width)).render(&canvas, in: place)
+      LoopBand(board: board).render(&canvas, in: place)
     }
     if !canvas.context.sceneEndings.isEmpty {
       endings.render(&canvas, in: take(min(rest.height, SceneEndingPane.mostRows)))

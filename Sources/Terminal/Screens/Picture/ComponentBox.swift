@@ -105,7 +105,8 @@ struct ComponentBox {
     let hasShortName =
       [.controllerManager, .containerRuntime].contains(process.role)
       || process.role == .kubeProxy && !picture.context.parts.isOverview
-    return hasShortName ? title.prefix(1).map { " \($0) " } + title.dropFirst() : title
+    return hasShortName && look != .standingBy
+      ? title.prefix(1).map { " \($0) " } + title.dropFirst() : title
   }
 
   /// The words for the row below a low box: that it stands by.
@@ -115,7 +116,9 @@ struct ComponentBox {
 
   /// Its title without the name of etcd, for a box that has the machine's name instead.
   var stateWords: [String] {
-    let words = title.filter { !$0.contains("etcd") }
+    let status = picture.context.facts.status(of: process)
+    let isTold = status != .running && look != .undisclosed
+    let words = isTold ? [status.word] : title.filter { !$0.contains("etcd") }
     return HopNote(for: process, picture)?.after(words) ?? words
   }
 
@@ -130,10 +133,6 @@ struct ComponentBox {
     case .working: forRoom(theme.resting(isTinted: Self.tinted.contains(process.role)))
     case .carrying: forRoom(theme[.box])
     case .standingBy: theme[.dim]
-    // Its gold would draw the eye from the harm that the chart shows.
-    case .leading where picture.context.hasEnded && !picture.context.observation.faults.isEmpty:
-      Style(foreground: theme[.leader].foreground, background: theme[.boxPlain].background)
-        .adding(.bold)
     case .leading where process.role != .etcd && isLit: theme.lit(theme[.box])
     case .leading: theme[.boxLeader]
     case .leadingAlone: theme[.boxStaleLeader]
@@ -190,7 +189,12 @@ struct ComponentBox {
     guard control.isReady else { return describe(.unwell, ["not ready"]) }
     guard process.role != .apiServer, picture.has(.leaders) else { return }
     look = control.isLeader ? .leading : .standingBy
-    if control.isLeader { markAsLeader() }
+    if control.isLeader {
+      markAsLeader()
+    } else if process.role == .controllerManager {
+      // The blanks take the place of the star, so that all copies have the same name.
+      title = title.map { " \($0) " } + title.suffix(1)
+    }
     detail = [control.isLeader ? "active" : "standby"]
   }
 

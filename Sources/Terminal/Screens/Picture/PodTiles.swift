@@ -79,13 +79,23 @@ struct PodTiles {
     let fitsWhole = lines.allSatisfy { $0.map(natural).reduce($0.count - 1, +) <= width }
     if fitsWhole, tiles.contains(where: { natural($0) > columns }) { return box(widths: natural) }
     let needed = tiles.map { shortestLabel(of: $0).count + Self.markWidth(of: $0) }
-    return columns >= needed.max() ?? 1 ? box { _ in columns } : signs(tiles)
+    guard columns < needed.max() ?? 1 else { return box { _ in columns } }
+    return underOneSign(tiles, width: width) ?? signs(tiles)
   }
 
-  /// A deleted pod has brackets in place of a sign.
-  private static func markWidth(of tile: Tile) -> Int {
-    tile.mark == .ready ? 0 : tile.mark == .deleted ? 2 : 1
+  /// `✖ cache web`. Nil unless all are dead, and their names fit into one row.
+  private func underOneSign(_ tiles: [Tile], width: Int) -> Box? {
+    let names = tiles.map(shortestLabel)
+    guard tiles.allSatisfy({ $0.mark == .dead }), names.reduce(1, { $0 + 1 + $1.count }) <= width
+    else { return nil }
+    let labels = zip(tiles, names).map { tile, name in
+      Box.text([name], picture.colour(.text)).width(.fit).tagged(picture.tag(.item(.pod(tile.uid))))
+    }
+    return .row([Box.text([[sign(tiles[0])]]).width(.exactly(1))] + labels, gap: 1)
   }
+
+  /// A sign and a blank, or a deleted pod's brackets.
+  private static func markWidth(of tile: Tile) -> Int { tile.mark == .ready ? 0 : 2 }
 
   /// A cell for each pod. Pods in trouble are never the ones left out.
   func signs(_ tiles: [Tile], isCentered: Bool = false) -> Box {
@@ -200,19 +210,17 @@ struct PodTiles {
         .name((names.map { $0 + version } + names).fitting(columns - 2))
       return (states(of: tile).map { "[\(name)] \($0)" } + ["[\(name)]"]).fitting(columns)
     }
-    let mark = sign(tile).text
-    let leads = tile.mark == .ready ? [""] : [mark + " ", mark]
+    let lead = tile.mark == .ready ? "" : sign(tile).text + " "
     var forms: [String] = []
     if picture.has(.addresses), let address = picture.context.observation.pods[tile.uid]?.ip {
-      forms = names.map { "\(leads[0])\($0)  \(address)" }
+      forms = names.map { "\(lead)\($0)  \(address)" }
     }
     // A state that has its word needs no mark.
     for state in states(of: tile) {
-      forms += [leads[0], ""].flatMap { lead in names.map { "\(lead)\($0)\(version) \(state)" } }
+      forms += [lead, ""].flatMap { lead in names.map { "\(lead)\($0)\(version) \(state)" } }
     }
-    forms += names.flatMap { name in leads.map { $0 + name + version } }
+    forms += names.map { lead + $0 + version }
     if let form = forms.first(where: { TextWidth.of($0) <= columns }) { return form }
-    let lead = leads[leads.count - 1]
     let room = columns - lead.count - ordinal.count - version.count
     let start = WholeWords(columns: room, ellipsis: picture.theme.glyphs.ellipsis).text(base)
     // The colour still tells the workload, but only the version tells an old pod from a new one.
@@ -231,12 +239,29 @@ struct PodTiles {
   }
 
   private func states(of tile: Tile) -> [String] {
-    let look = PodMark(tile.facts)
-    if look.mark == .ready, tile.restarts > 0 {
+    if tile.mark == .ready, tile.restarts > 0 {
       return [counted(tile.restarts, "restart"), "\(picture.isAscii ? "r" : "↻")\(tile.restarts)"]
     }
-    if look.mark == .starting, lacksRuntime(tile.node) { return ["cannot start", "stuck"] }
-    return look.mark == .failing ? look.words.filter(picture.context.isUnderstood) : look.words
+    return statusWords(of: tile)
+  }
+
+  /// From the longest form to the shortest.
+  func statusWords(of tile: Tile) -> [String] {
+    let words = PodMark(tile.facts).words.filter(picture.context.isUnderstood)
+    return picture.context.parts.stage == nil ? words : wordsOnStage(of: tile, kubectls: words)
+  }
+
+  /// A lesson's stage comes before kubectl's words have been taught.
+  private func wordsOnStage(of tile: Tile, kubectls words: [String]) -> [String] {
+    switch tile.mark {
+    case .starting where lacksRuntime(tile.node): ["cannot start", "stuck"]
+    case .starting where !tile.node.isEmpty:
+      [tile.facts.real == .unheard ? "placed" : "starting", "new"]
+    case .dead where words.isEmpty && tile.facts.real != .off: ["not running", "stopped"]
+    case .failing: words + ["fails"]
+    case .stopping: words + ["stops"]
+    default: words
+    }
   }
 
   private func lacksRuntime(_ node: String) -> Bool {

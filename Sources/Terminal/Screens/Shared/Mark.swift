@@ -50,17 +50,17 @@ package enum Mark: CaseIterable {
 
   package var meaning: String {
     switch self {
-    case .ready: "ready pod; a loop has the pod"
-    case .starting: "work to do; a pod that starts"
-    case .keptDead: "in a loop, and cannot answer"
-    case .keptGoing: "a loop still has a deleted pod"
-    case .asked: "pods that a Deployment asks for"
+    case .ready: "done; a pod that is ready"
+    case .starting: "still to do; a pod that starts"
+    case .keptDead: "counted, but unable to serve"
+    case .keptGoing: "being deleted"
+    case .asked: "pods that are wanted"
     case .next: "who acts next"
     case .leader: "a leader"
     case .stopping: "stopping"
     case .failing: "failing pod"
     case .done: "completed pod"
-    case .deleted: "deleted, but still runs: [web]"
+    case .deleted: "runs, deleted or unlisted: [web]"
     case .missing: "wanted, but there is no pod"
     case .dead: "stopped, or its machine is off"
     case .notReady: "running, but not ready"

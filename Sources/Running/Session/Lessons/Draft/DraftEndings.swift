@@ -24,7 +24,7 @@ struct DraftEndings {
   mutating func ending(ofScene index: Int, pulse: () -> Void) -> Chart? {
     guard let first = changes[...index].compactMap(\.first).last,
       let chart = Chart(of: histories[index], fromInput: first, pulse: pulse), chart.isWorthTelling,
-      case let told = (chart.start, Cost(of: chart).text), lastTold.map({ $0 != told }) ?? true
+      case let told = (chart.start, chart.barList), lastTold.map({ $0 != told }) ?? true
     else { return nil }
     lastTold = told
     return chart

@@ -41,7 +41,7 @@ struct SceneText {
       if ending == nil, let state = text.newState { sentences.append("Now \(state).") }
       let paragraphs = [
         (sentences + text.remarks).joined(separator: " "),
-        ending.map { "What it cost: " + Cost(of: $0).text } ?? "",
+        ending.map { "What it cost: " + $0.barList } ?? "",
       ]
       scenes[index].explanation = paragraphs.filter { !$0.isEmpty }.joined(separator: "\n")
     }

@@ -60,6 +60,7 @@ struct ComparisonLines {
       let view = ChartView(chart, width: Self.chartWidth, isAscii: alphabet == .ascii)
       return [SheetLine(title, .info)] + view.lines().map { SheetLine([TextRun("  ")] + $0) }
     }
+    guard alphabet == nil else { return [heading] + charts + [SheetLine("")] }
     let sentences = zip(pair, titles).map { SheetLine("\($1): \(Cost(of: $0).text)") }
     return [heading] + charts + [SheetLine("")] + sentences + [SheetLine("")]
   }
