@@ -34,7 +34,8 @@ extension ClusterSession {
   private var openingStatus: OpeningStatus {
     OpeningStatus(
       stage: opening.setup?.stage ?? .done, isBooting: isBooting, setupEnd: opening.setupEnd,
-      openedAt: openedAt, scenarioStep: guide?.text)
+      openedAt: openedAt, scenarioStep: guide?.text,
+      unsent: timeline.now >= opening.setupEnd ?? .zero ? opening.unsent : [])
   }
 
   private var historyStatus: HistoryStatus {

@@ -1,3 +1,4 @@
+import KubeAPI
 import Basics
 import Branching
 import Engine
@@ -26,6 +27,8 @@ struct Opening: Sendable {
   /// started with. Neither is a change by the user.
   private(set) var command: RecordedCommand?
   private(set) var givenInputs: Int = 0
+  /// The first manifests' objects whose kinds the cluster did not know.
+  private(set) var unsent: [ObjectReference] = []
   private(set) var guide: Guide?
   /// Where the guide stood on each branch that was undone.
   private var undoneGuides: [BranchID: Guide] = [:]
@@ -72,6 +75,7 @@ struct Opening: Sendable {
       settlingSince = access.timeline.now
       hasManyWorkloads =
         ClusterFacts(access.timeline.world).workloads.count >= ChartMeter.manyWorkloads
+      unsent = setup?.objectsOfUnknownKinds ?? []
       reached.append(.applied)
     }
     command = setup?.command?.recorded ?? command

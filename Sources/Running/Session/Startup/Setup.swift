@@ -33,6 +33,14 @@ package struct Setup: Sendable {
   /// Whether it has sent its last request.
   var hasApplied: Bool { stage == .settling || stage == .done }
 
+  /// Empty if the manifests were applied whole, as when one of them defines that kind.
+  var objectsOfUnknownKinds: [ObjectReference] {
+    manifests.filter { $0.refusal != nil && problem != nil }.map {
+      ObjectReference(
+        $0.object.kind, ObjectKey(name: $0.tree.json["metadata"]?.string("name") ?? ""))
+    }
+  }
+
   mutating func end() { stage = .done }
 
   /// Moves to the next stage if the current one is complete.

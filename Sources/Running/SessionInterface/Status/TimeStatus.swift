@@ -1,3 +1,4 @@
+import KubeAPI
 import Basics
 import Branching
 import Inspection
@@ -53,15 +54,19 @@ package struct OpeningStatus: Sendable, Equatable {
   package let openedAt: Tick?
   /// The step of the scenario that is offered, such as `2/5 heal everything (press x)`.
   package let scenarioStep: String?
+  /// The first manifests' objects whose kinds the cluster did not know.
+  package let unsent: [ObjectReference]
 
   package init(
-    stage: Stage, isBooting: Bool, setupEnd: Tick?, openedAt: Tick?, scenarioStep: String?
+    stage: Stage, isBooting: Bool, setupEnd: Tick?, openedAt: Tick?, scenarioStep: String?,
+    unsent: [ObjectReference]
   ) {
     self.stage = stage
     self.isBooting = isBooting
     self.setupEnd = setupEnd
     self.openedAt = openedAt
     self.scenarioStep = scenarioStep
+    self.unsent = unsent
   }
 }
 

@@ -83,7 +83,9 @@ struct CommitDiagnosis {
       ? servers.contains(where: \.isRunning) : world.loadBalancer.backends.contains(where: \.isUp)
     if isUp {
       chain.pass("an API server is available")
-      return checkCertificates(of: servers, &chain)
+      // A master's components go on as long as one API server takes their writes.
+      let isAnyTrusted = ClusterAbility(of: world).entranceOutage(for: .master) == nil
+      return isLocal && isAnyTrusted ? nil : checkCertificates(of: servers, &chain)
     }
     chain.fail(
       .controlPlane(.noAPIServer), servers.map(ProcessDiagnosis(world).state),

@@ -203,10 +203,12 @@ struct DeletionDiagnosis {
       return chain.answer(ProcessDiagnosis(world).recovery(of: runtime))
     }
     let grace: Int = Int(pod.metadata.deletionGracePeriodSeconds ?? 30)
+    let preemption = PreemptionHistory(world).preemption { $0 == pod.key }
+    let isUntouched = preemption == nil && ClusterFacts(world).real(of: pod) == .running
     chain.fail(
       .deletion(
-        .stopping(
-          graceSeconds: grace, preemption: PreemptionHistory(world).preemption { $0 == pod.key })))
+        isUntouched
+          ? .notStopped(node: host.name) : .stopping(graceSeconds: grace, preemption: preemption)))
     let step = world.next {
       $0.subject == pod.reference && world.processes[$0.process].host == host.id
     }

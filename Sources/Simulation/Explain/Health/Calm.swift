@@ -5,8 +5,10 @@ import KubeAPI
 
 /// The words of NOW while nothing is unwell.
 struct Calm {
-  let world: World
+  let facts: ClusterFacts
   let observation: Observation
+
+  private var world: World { facts.world }
 
   private static let mostSearchedNodes: Int = 200
 
@@ -19,7 +21,7 @@ struct Calm {
     let unfinished = [runningJob, heldUpdate, pendingResize].compactMap(\.self)
     let verdict =
       unfinished.first ?? Statement("The cluster has all that was asked for.", .nothingMissing)
-    let fault = FaultRemark(world: world).newest
+    let fault = FaultRemark(facts: facts).newest
     let returned = ReturnedWorker(world: world, observation: observation).statement
     let remarks = [outsideLeaders, fault, rivalCopies, closedNodes, returned]
     var forms = [[verdict] + readyPods, [verdict]]

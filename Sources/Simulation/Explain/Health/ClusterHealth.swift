@@ -8,9 +8,8 @@ package struct ClusterHealth: Sendable {
   package private(set) var troubles: TroubleList = TroubleList()
   /// The trouble that NOW tells: the one that the user last touched, or else the worst.
   package private(set) var main: Trouble?
-  /// What holds that up, as Why finds it, and what Why suggests.
+  /// What holds that up, as Why finds it.
   package private(set) var obstacle: Obstacle?
-  package private(set) var advice: String?
   /// Why nothing can be written, so that objects show their last known state.
   package private(set) var frozenBy: String?
   /// The pods of the user's that outlive an outage of the masters; nil if some have not.
@@ -43,17 +42,22 @@ package struct ClusterHealth: Sendable {
   package var dnsReach: Reach? { memory.dnsReach }
 
   /// Reads a later state of the same branch.
-  package mutating func update(_ world: World, _ observation: Observation) {
+  ///
+  /// - Parameter unsent: the first manifests' objects of unknown kinds, of which a world has no record.
+  package mutating func update(
+    _ world: World, _ observation: Observation, unsent: [ObjectReference] = []
+  ) {
     waits = world.waits(observation)
     let triage = Triage(world)
     troubles = triage.list(observation, waits: waits, memory: &memory)
+    troubles.lasting += unsent.compactMap(triage.trouble(ofUnsent:))
     frozenBy = isFrozen(world, observation) ? memory.outage?.brief : nil
     survivors = memory.outage == nil ? nil : runningPods(triage.facts, observation)
     let isQuiet = world.now - world.lastWorkAt >= Convergence.quietSpan
     isConverged = troubles.outstanding.isEmpty && isQuiet
     main = mainTrouble(in: world)
     findObstacle(in: world, observation)
-    present = Present(health: self, world: world, observation: observation).forms
+    present = Present(health: self, triage: triage, observation: observation).forms
   }
 
   /// Whether all is well, but for a change that a component has yet to look at.
@@ -66,7 +70,7 @@ package struct ClusterHealth: Sendable {
     assert(onlyAwaitsReaction)
     troubles = TroubleList()
     main = nil
-    present = Present(health: self, world: world, observation: observation).forms
+    present = Present(health: self, triage: Triage(world), observation: observation).forms
   }
 
   private func isFrozen(_ world: World, _ observation: Observation) -> Bool {
@@ -115,7 +119,6 @@ package struct ClusterHealth: Sendable {
   private mutating func findObstacle(in world: World, _ observation: Observation) {
     if case .controlPlane(let own)? = main {
       obstacle = .controlPlane(own)
-      advice = own.advice?.text.asSentence
       obstacleCheckedAt = nil
       return
     }
@@ -123,7 +126,6 @@ package struct ClusterHealth: Sendable {
     let isSettled = !observation.isLarge || world.now - world.lastWorkAt >= .seconds(1)
     guard let goal = main?.goal, isSettled else {
       obstacle = nil
-      advice = nil
       obstacleCheckedAt = nil
       return
     }
@@ -137,9 +139,7 @@ package struct ClusterHealth: Sendable {
       return
     }
     obstacleCheckedAt = (goal, records, world.now)
-    let answer = WhyNot(goal, in: world)
-    obstacle = answer.rootObstacle
-    advice = answer.advice
+    obstacle = WhyNot(goal, in: world).rootObstacle
     if obstacle != nil, world.isPlanted(.nowGuessesObstacle) {
       obstacle = .pod(.container("main", .cannotPull(image: "nginx")))
     }

@@ -1,9 +1,12 @@
 import Engine
 import Inspection
 
-/// Names a fault beside a trouble. Readers take it for the cause, so it must be able to be that.
+/// Names what is broken beside a trouble. Readers take it for the cause, so it is only ever a fault of
+/// the trouble's own machine, or the process that has to act and does not run.
 struct FaultRemark {
-  let world: World
+  let facts: ClusterFacts
+
+  private var world: World { facts.world }
 
   /// NOW names the machines that are off or cut off in any case.
   private var faults: [Fault] {
@@ -17,36 +20,54 @@ struct FaultRemark {
   var newest: Statement? { faults.last.map(words) }
 
   func behind(_ trouble: Trouble) -> Statement? {
-    if case .component(_, let host, .down) = trouble { return idleMaster(host) }
-    let causes = faults.filter { $0.canCause(trouble) }
-    let stops = causes.filter { $0.use?.impact == .stops }
-    let told = (stops.isEmpty ? causes : stops).map { idleMaster($0.target.place) ?? words($0) }
-    // Of several, it is not known which is to blame.
-    return Set(told.map(\.text)).count == 1 ? told.last : nil
+    switch trouble {
+    case .component(_, let host, .down): idleMaster(host)
+    case .controlPlane(.noQuorum(let quorum)) where quorum.cause == .membersDown:
+      DownProcesses(of: .etcd, facts).statement
+    case .controlPlane(.noEtcdLeader), .component(.etcd, _, .leaderless):
+      DownProcesses(of: .etcd, facts).ofLastLeader
+    case .controlPlane(.noLeader(let role)): DownProcesses(of: role, facts).ofLastLeader
+    case .controlPlane(.noAPIServer):
+      DownProcesses(of: .apiServer, facts).statement ?? only(expiredMasters)
+    case .nodes(let names, .unheard), .nodes(let names, .notReady): silence(of: names)
+    default: nil
+    }
   }
 
-  /// For a process that the user has stopped or paused, the fault says more than "does not run".
+  /// A process's state says more than that it does not run.
   func inPlace(of trouble: Trouble) -> Statement? {
-    let target: Fault.Target
     switch trouble {
     case .component(let role, let host, .down) where idleMaster(host) == nil:
-      target = .process(host: host, name: role.name)
-    case .nodes(let names, .lacks(let role)) where names.count == 1:
-      target = .process(host: names[0], name: role.name)
-    default: return nil
+      DownProcesses(of: role, on: role.isControlPlane ? nil : [host], facts).statement
+    case .nodes(let names, .lacks(let role)): DownProcesses(of: role, on: names, facts).statement
+    default: nil
     }
-    return faults.last { $0.target == target && $0.use?.impact == .stops }.map(words)
   }
 
+  private var expiredMasters: [Fault] {
+    faults.filter {
+      $0.effect == .expireCertificates && world.host(named: $0.target.place)?.role == .master
+    }
+  }
+
+  /// A master without its etcd member has no API server, and so its kubelet falls silent too.
+  private func silence(of nodes: [String]) -> Statement? {
+    let needed: [Process.Role] = [.kubelet, .containerRuntime, .etcd, .apiServer]
+    let down = needed.lazy.compactMap { DownProcesses(of: $0, on: nodes, facts).statement }
+    return nodes.only.flatMap(idleMaster) ?? down.first
+      ?? only(faults.filter { $0.target.role == nil && nodes.contains(where: $0.concerns) })
+  }
+
+  /// Of several, it is not known which is to blame.
+  private func only(_ faults: [Fault]) -> Statement? { faults.only.map(words) }
+
   private func words(_ fault: Fault) -> Statement {
-    guard let role = fault.target.role, fault.use?.impact == .stops, fault.effect != .removeManifest
-    else { return Statement(fault.wording.state.asSentence, .fault(fault.target)) }
-    let like = faults.filter { $0.target.role == role && $0.effect == fault.effect }.map(\.target)
-    var state = fault.effect == .pause ? "paused" : "stopped"
-    if world.bearsOut(.running(role, on: fault.target.place)) { state = "shutting down" }
-    return Statement(
-      "\(role == .kubelet ? "The " : "")\(role.name) is \(state) on \(like.map(\.place).namedMachines).",
-      .all(like.prefix(Trouble.mostClaimed).map(Claim.fault)))
+    guard let role = fault.target.role, fault.use?.impact == .stops else {
+      return Statement(fault.wording.state.asSentence, .fault(fault.target))
+    }
+    let host = fault.target.place
+    return DownProcesses(of: role, on: [host], facts).statement
+      ?? Statement("\(role.name) is shutting down on \(host).", .fault(fault.target))
   }
 
   /// A master that has lost all of its static pods, as after `kubeadm reset`.
@@ -57,27 +78,5 @@ struct FaultRemark {
     return Statement(
       "\(name) runs none of its control-plane components.",
       .all(components.map { .not(.running($0.role, on: name)) }))
-  }
-}
-
-extension Fault {
-  fileprivate func canCause(_ trouble: Trouble) -> Bool {
-    let isCut = target.kind == .link && use?.impact == .disconnects
-    switch trouble {
-    case .controlPlane(.noQuorum(let quorum)):
-      return quorum.cause == .membersDown && (isCut || target.role == .etcd)
-    case .controlPlane(.noEtcdLeader), .component(.etcd, _, .leaderless):
-      return isCut || target.role == .etcd
-    case .controlPlane(.notThroughBalancer): return isCut
-    case .controlPlane(.noAPIServer):
-      return isCut || effect == .expireCertificates || [.etcd, .apiServer].contains(target.role)
-    case .controlPlane(.noLeader(let role)): return target.role == role
-    case .nodes(let names, .unheard), .nodes(let names, .notReady):
-      let isHarmless = [.kubeProxy, .scheduler, .controllerManager, .cloudControllerManager]
-        .contains(target.role)
-      return !isHarmless && names.contains(where: concerns)
-    case .requests(let reach): return isCut && reach.failure == .unreachable
-    default: return false
-    }
   }
 }

@@ -7,15 +7,18 @@ import KubeProxy
 /// What the main trouble means for the application, read from the processes, containers and rules.
 struct Meaning {
   let health: ClusterHealth
-  let world: World
+  let facts: ClusterFacts
   let observation: Observation
+
+  private var world: World { facts.world }
 
   var statement: Statement? {
     if let rivals { return rivals }
     if let survivors = health.survivors { return Statement("Pods keep running.", survivors) }
     guard !observation.isLarge else { return nil }
     switch health.main {
-    case .nodes(let names, .notReady)?: return pods(onLost: names) ?? overdueStatus(of: names)
+    case .nodes(let names, .notReady)?:
+      return stuckPod(on: names) ?? pods(onLost: names) ?? overdueStatus(of: names)
     case .nodes(let names, .unheard)?: return pods(onLost: names)
     case .controlPlane(.balancerDown)?, .controlPlane(.notThroughBalancer)?: return oldRules
     case .workload(let object, .rollingOut)?, .workload(let object, .stalled)?:
@@ -52,6 +55,16 @@ struct Meaning {
     return nil
   }
 
+  /// A StatefulSet replaces a pod only once it is gone.
+  private func stuckPod(on nodes: [String]) -> Statement? {
+    let stuck = nodes.flatMap { observation.pods.pods(on: $0) }.first {
+      $0.isTerminating && world.object(.pod, $0.key)?.metadata.controller?.kind == "StatefulSet"
+    }
+    return stuck.map {
+      Statement("\($0.key.name) stays Terminating.", .terminating(ObjectReference(.pod, $0.key)))
+    }
+  }
+
   /// A renewed Lease does not make a node Ready.
   private func overdueStatus(of nodes: [String]) -> Statement? {
     guard nodes.count == 1, let node = observation.nodes.first(where: { $0.name == nodes[0] }),
@@ -79,7 +92,6 @@ struct Meaning {
 
   /// A node that is not heard of may go on running its pods.
   private func pods(onLost nodes: [String]) -> Statement? {
-    let facts = ClusterFacts(world)
     let running = nodes.compactMap(world.host(named:)).flatMap { host in
       facts.runningPods(on: host.id).filter { !$0.isSystemComponent }.map {
         (pod: $0, node: host.name)
@@ -138,7 +150,6 @@ struct Meaning {
     let claims = old.prefix(Trouble.mostClaimed).flatMap { pod -> [Claim] in
       [.ready(pod.reference)] + (doServe ? [.routed(pod.key, on: pod.spec.nodeName)] : [])
     }
-    let facts = ClusterFacts(world)
     guard old.allSatisfy({ facts.real(of: $0).hasContainer }) else { return nil }
     let text =
       old.count == 1 ? "One old pod still \(verb)s." : "\(old.count) old pods still \(verb)."

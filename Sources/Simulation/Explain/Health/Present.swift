@@ -6,16 +6,20 @@ import KubeAPI
 /// The words of NOW: the machines that are down, and the top of the list. The header counts the rest.
 struct Present {
   let health: ClusterHealth
-  let world: World
+  let triage: Triage
   let observation: Observation
+
+  private var world: World { triage.world }
 
   /// About two rows of a narrow window.
   private static let longestWording: Int = 140
 
   /// From the longest form to the shortest. Each names the obstacle, unless that could never fit.
   var forms: [Statement] {
-    guard let top = health.main else { return Calm(world: world, observation: observation).forms }
-    let down = Triage(world).downMachines(besides: [])
+    guard let top = health.main else {
+      return Calm(facts: triage.facts, observation: observation).forms
+    }
+    let down = triage.downMachines(besides: [])
     let starting = health.troubles.all.filter(\.isChangingPower)
     let untold = down.compactMap { rest(of: $0, besides: top) }
     let machines = untold.map(words(ofDown:))
@@ -26,7 +30,7 @@ struct Present {
     guard !top.isDownMachine else { return [form([])].compactMap(\.self) }
     var own = wordings(of: top)
     if own.allSatisfy({ $0.text.count > Self.longestWording }) { own.append(top.statement) }
-    let fault = FaultRemark(world: world).behind(top) ?? failedEtcd(behind: top)
+    let fault = FaultRemark(facts: triage.facts).behind(top)
     let leads = (fault.map { [[$0, own[0]]] } ?? []) + own.map { [$0] }
     return remarks(among: others).flatMap { remarks in leads.compactMap { form($0, remarks) } }
   }
@@ -72,6 +76,8 @@ struct Present {
     // Why finds the cause on one node, which need not be that on all.
     guard health.main?.goal != nil, health.main != .lookupsFail else { return nil }
     switch health.obstacle {
+    // A cause from elsewhere in the cluster is for Why to give.
+    case .server?, .controlPlane?: return health.main?.subject == nil ? health.obstacle : nil
     case .controller(.surging)?, .controller(.oldPods)?:
       return world.turns.isUnderWay ? nil : health.obstacle
     // The controller gave its reason before the change that it is about to look at.
@@ -83,24 +89,15 @@ struct Present {
     }
   }
 
-  /// A master without its etcd member has no API server, and so its kubelet falls silent.
-  private func failedEtcd(behind top: Trouble) -> Statement? {
-    guard case .nodes(let names, let state) = top, state == .unheard || state == .notReady else {
-      return nil
-    }
-    let members = names.map { Trouble.component(.etcd, host: $0, .down) }
-    return members.first(where: health.troubles.all.contains)?.statement
-  }
-
   private func wordings(of top: Trouble) -> [Statement] {
     if case .nodes(let names, let state) = top, state != .offButReady,
-      let cut = Triage(world).downMachines(besides: []).first(where: { isTold($0, by: top) })
+      let cut = triage.downMachines(besides: []).first(where: { isTold($0, by: top) })
     {
       let belief = state == .unheard ? ", but still marked Ready" : " and NotReady"
       assert(cut == .nodes(names, .cutOff))
       return [Statement((cut.clause + belief).asSentence, .all([cut.claim, top.claim]))]
     }
-    if let own = FaultRemark(world: world).inPlace(of: top) { return [own] }
+    if let own = FaultRemark(facts: triage.facts).inPlace(of: top) { return [own] }
     if health.troubles.onTime.contains(top),
       let words = Progress(world: world).words(for: top, heldBy: reason)
     {
@@ -113,11 +110,12 @@ struct Present {
     guard !reason.short.hasPrefix(top.clause) else {
       return [Statement(reason.short.asSentence, claim)]
     }
-    if case .deletion(.unconfirmed) = reason, case .deleting(let count, let example) = top,
+    if case .deletion(.unconfirmed(_, _, let problem, _)) = reason,
+      case .deleting(let count, let example) = top,
       example.kind == .pod
     {
       let pods = count == 1 ? "A pod stays" : "\(count) pods stay"
-      return [Statement("\(pods) Terminating: \(reason.long).", claim)]
+      return [reason.long, problem].map { Statement("\(pods) Terminating: \($0).", claim) }
     }
     // The kubelet has what it lacked, and the pod's status has yet to show that.
     if case .pod(.container(_, .notCreated)) = reason, case .pod(let pod, let status) = top,
@@ -134,7 +132,7 @@ struct Present {
 
   /// What may follow the top entry, from most to nothing. Failing requests matter most.
   private func remarks(among others: [Trouble]) -> [[Statement]] {
-    let meaning = Meaning(health: health, world: world, observation: observation).statement
+    let meaning = Meaning(health: health, facts: triage.facts, observation: observation).statement
     let meant = meaning.map { [$0] } ?? []
     guard let traffic = others.first(where: \.isTraffic) else {
       return meant.isEmpty ? [[]] : [meant, []]

@@ -87,7 +87,8 @@ struct Progress {
       let text = "\(workload.key.name) has \(counted(ready, "ready pod")), as it wants."
       return Statement(text, .readyPods(workload, ready))
     case .deleting(let count, _) where obstacle?.isRoutine != false:
-      return Statement(count == 1 ? "A pod is stopping." : "\(count) pods are stopping.", top.claim)
+      return Statement(
+        count == 1 ? "A pod is Terminating." : "\(count) pods are Terminating.", top.claim)
     default: return nil
     }
   }
@@ -147,7 +148,7 @@ extension Obstacle {
     switch self {
     case .controller(.surging), .controller(.oldPods), .controller(.aboutToCreate),
       .scheduling(.queued), .scheduling(.notQueued), .scheduling(.binding),
-      .deletion(.stopping(_, nil)):
+      .deletion(.stopping(_, nil)), .deletion(.notStopped):
       true
     default: isPodStarting || isUnseenChange
     }

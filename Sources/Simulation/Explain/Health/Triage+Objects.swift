@@ -40,6 +40,13 @@ extension Triage {
     }
   }
 
+  /// Nil once an object of that kind and name exists.
+  func trouble(ofUnsent object: ObjectReference) -> Trouble? {
+    let kind = world.registry.kind(apiVersion: object.kind.apiVersion, kind: object.kind.kind)
+    let exists = kind.map(world.objects)?.contains { $0.key.name == object.key.name } == true
+    return exists ? nil : .refused(object, message: "the cluster did not know its kind")
+  }
+
   private func refusal(of request: RecordedInput, about subject: ObjectReference) -> String? {
     var next = request.record.rawValue + 1
     while let entry = world.trace[TraceID(next)], entry.at - request.at < .seconds(1) {

@@ -64,7 +64,7 @@ package enum Trouble: Sendable, Equatable {
   case unstable(ObjectReference, pod: ObjectKey, Instability)
   /// A pod that no workload's trouble accounts for, with its STATUS.
   case pod(ObjectKey, status: PodSummary.Status)
-  /// The API server has refused one of the first manifests.
+  /// One of the first manifests was refused.
   case refused(ObjectReference, message: String)
   /// The cluster has removed a pod that had no controller.
   case lostPod(ObjectKey)

@@ -63,7 +63,7 @@ extension Trouble {
     case .unstable(let workload, _, let sign): sign.clause(about: workload.key.name)
     case .pod(let pod, let status): "the pod \(pod.name) \(Self.predicate(ofStatus: status))"
     case .refused(let object, let message):
-      "the API server has refused the \(object.kind.kind) \(object.key.name): \(message)"
+      "the \(object.kind.kind) \(object.key.name) was refused: \(message)"
     case .lostPod(let pod): "the pod \(pod.name) is gone, and has no controller to replace it"
     case .unreportedExit(_, let node):
       "a container on \(node) has stopped, and its pod is still marked ready"

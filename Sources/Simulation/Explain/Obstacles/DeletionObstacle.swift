@@ -13,6 +13,8 @@ extension Obstacle {
     /// The kubelet cannot answer, as the clause says. `isKubelet` tells whether that names it.
     case unconfirmed(pod: String, node: String, problem: String, isKubelet: Bool)
     case runtimeDown(problem: String)
+    /// Its containers have not been told to stop.
+    case notStopped(node: String)
     /// With a clause, if the pod was preempted.
     case stopping(graceSeconds: Int, preemption: String?)
     case budget(String)
@@ -28,6 +30,7 @@ extension Obstacle.Deletion: ObstacleWords {
     case .nodeGone: "its node no longer exists"
     case .unconfirmed(let pod, _, let problem, _): "\(pod) is Terminating, but \(problem)"
     case .runtimeDown(let problem): problem
+    case .notStopped: long
     case .stopping(_, let preemption):
       preemption == nil ? "containers are still stopping" : "a preempted pod is still stopping"
     case .budget(let name): "the disruption budget \(name) allows no eviction"
@@ -44,6 +47,7 @@ extension Obstacle.Deletion: ObstacleWords {
     case .unconfirmed(_, _, let problem, let isKubelet):
       "\(problem), so \(isKubelet ? "it" : "its kubelet") cannot confirm the deletion"
     case .runtimeDown(let problem): "\(problem), so the kubelet cannot stop the containers"
+    case .notStopped(let node): "the kubelet on \(node) has yet to stop the containers"
     case .stopping(let seconds, let preemption):
       "the containers are still stopping (grace period \(seconds)s)"
         + (preemption.map { " after " + $0 } ?? "")
@@ -57,7 +61,8 @@ extension Obstacle.Deletion: ObstacleWords {
     switch self {
     case .unconfirmed(_, let node, _, _):
       "Bring \(node) back, delete the node, or force-delete the pod"
-    case .notRequested, .finalizers, .namespaceNotEmpty, .nodeGone, .runtimeDown, .stopping,
+    case .notRequested, .finalizers, .namespaceNotEmpty, .nodeGone, .runtimeDown, .notStopped,
+      .stopping,
       .budget:
       nil
     }

@@ -270,6 +270,7 @@ extension AppState {
     if isOtherBranch || snapshot.isStale(timeline.world) || observation.now != timeline.now {
       screens[screen]?.willRefresh()
       snapshot.setupEnd = status.opening.setupEnd
+      snapshot.unsent = status.opening.unsent
       snapshot.refresh(timeline)
       let isOfInterest = !snapshot.turningPoints.isEmpty || status.opening.scenarioStep != nil
       if isOfInterest { send(.noteMoment(turningPoints: snapshot.turningPoints)) }

@@ -20,6 +20,8 @@ package struct Snapshot: Sendable {
   package private(set) var turningPoints: [Tick] = []
   package private(set) var log: ActionLog
   package var setupEnd: Tick?
+  /// The first manifests' objects that kubectl could not send.
+  package var unsent: [ObjectReference] = []
   private var lastTrace = TraceID.none
   private var processStates: [Process.State] = []
   /// The newest record that is not routine.
@@ -96,7 +98,7 @@ package struct Snapshot: Sendable {
       world.update(&observation)
     }
     readActions(world, timeline.inputs[..<timeline.seen])
-    health.update(world, observation)
+    health.update(world, observation, unsent: unsent)
     processStates = Self.processStates(in: world, observation)
   }
 
