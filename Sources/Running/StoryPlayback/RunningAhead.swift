@@ -23,7 +23,9 @@ extension StoryPlayer {
     // The user's own fault or repair shows in the picture at once, and so does not wait its turn.
     let isShownAtOnce = surroundings.driver == .user && timeline.endsWithFaultOrRepair
     // An input that is only replayed waits for its turn, as any other step does.
-    if isStanding || isShownAtOnce, !timeline.isInPast { pace?.showOwnSteps() }
+    if isStanding || isShownAtOnce, !timeline.isInPast {
+      if surroundings.driver == .user { pace?.catchUp() } else { pace?.showOwnSteps() }
+    }
     if let distance = distanceToLook(on: timeline, in: surroundings, with: attention) {
       runAhead(of: timeline, by: distance, in: surroundings, while: hasTime)
     }

@@ -69,6 +69,7 @@ struct GuidedPace: Sendable {
   var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
 
   var hasQueuedNews: Bool { queue.contains { !$0.isRepeat } }
+  var hasQueuedOwnStep: Bool { queue.contains { $0.step.actor == .user } }
   /// The latest step that has been told, and those that are told with it.
   var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
 
@@ -259,15 +260,11 @@ struct GuidedPace: Sendable {
     if !queue.isEmpty { tell(queue.removeFirst()) }
   }
 
-  /// Tells the queued steps of the same instant with the lit one. Returns whether there were any.
-  mutating func showSimultaneous() -> Bool {
-    let instant = TimeSpan.milliseconds(25)
-    guard let shown = lit, let next = queue.first, next.step.at - shown.at < instant else {
-      return false
-    }
-    // The picture has nothing of a decision that writes nothing, so it can wait for its own frame.
-    let isOwnAction =
-      next.step.actor == shown.actor && shown.takesTurns && next.step.revision == nil
+  /// Tells the first queued step with the lit one, if it has come that soon after. Returns whether it has.
+  mutating func showSimultaneous(within instant: TimeSpan = .milliseconds(25)) -> Bool {
+    guard let shown = lit, let next = queue.first, next.step.at - shown.at < instant
+    else { return false }
+    let isOwnAction = next.step.actor == shown.actor && !next.step.isInPicture
     if isOwnAction, !next.isRepeat, showsNews { return false }
     queue.removeFirst()
     quietUntil = next.quietUntil
@@ -290,6 +287,15 @@ struct GuidedPace: Sendable {
     guard let own = queue.lastIndex(where: { $0.step.actor == .user }) else { return }
     queue.removeFirst(own)
     tell(queue.removeFirst())
+  }
+
+  /// The same for the steps that came while the user's command had the clock, and that the picture
+  /// shows already. The latest are told.
+  mutating func catchUp() {
+    showOwnSteps()
+    while queue.contains(where: { !$0.isRepeat && $0.step.isInPicture }) {
+      if !showSimultaneous(within: .seconds(1)) { showNext() }
+    }
   }
 
   /// Tells a step of the past, to whose end the timeline has just gone back.
@@ -318,4 +324,9 @@ struct GuidedPace: Sendable {
     let familiarity = UInt64(news.predecessors + 1)
     return max(ReadingTime.of(news.step.caption.text) / familiarity, glance)
   }
+}
+
+extension Step {
+  /// The picture has nothing of a decision that writes nothing, so that can wait for its own frame.
+  package var isInPicture: Bool { !takesTurns || revision != nil }
 }

@@ -33,6 +33,10 @@ indirect enum StepSeeking: Pursuit {
   ) -> ClockRequest {
     player.findEndedSteps(on: timeline, in: surroundings, while: hasTime)
     guard player.pace?.isUndecided != true else { return .hold }
+    // The key may come before the frame that tells the user's own command.
+    if surroundings.driver == .user, !timeline.isInPast, player.pace?.hasQueuedOwnStep == true {
+      player.pace?.catchUp()
+    }
     player.earlier = nil
     player.runAhead(of: timeline, by: NextStep.horizon, in: surroundings, while: hasTime)
     player.explainIdleFault(on: timeline, in: surroundings)

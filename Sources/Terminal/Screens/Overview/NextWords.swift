@@ -7,8 +7,6 @@ package struct NextWords: Sendable {
   package let nextStep: NextStep
   /// Nil if the picture shows the whole of the next step already.
   package let step: Step?
-  /// What Why suggests for the obstacle that NOW names.
-  package var advice: String?
   package var hasClients: Bool = false
   package var isRunning: Bool = false
   /// Whether the clock races through a quiet time, so that the copy can see beyond it.
@@ -18,8 +16,6 @@ package struct NextWords: Sendable {
   package var silence: String?
   /// The sentence that offers to show its harm.
   package var offer: String?
-  /// Whether what NOW tells ends by itself.
-  package var settles: Bool = false
 
   /// At the end of a story: the keys that repair what is broken, from the longest form to the shortest.
   package var waysOn: [String] = []
@@ -44,21 +40,15 @@ package struct NextWords: Sendable {
   package var sentences: [String] {
     switch nextStep {
     case .step where passesOverStep:
-      advisedWaysOn
-        + leadingOn(["Only side effects follow, and N shows them.", "Only side effects follow."])
-    // A command that only reads takes a few milliseconds too, in which the cluster goes on.
-    case .step(let entry, _) where step == nil && entry.step.revision != nil && !isRunning:
-      entry.step.presentForms.map { "Done meanwhile: " + $0 }
+      leadingOn(["Only side effects follow, and N shows them.", "Only side effects follow."])
     case .step(let entry, _):
       afterWaysOn((step ?? entry.step).announcements(isRepeat: entry.isRepeat))
     case .quiet where silence != nil: formsOfIdleFault
-    case .quiet where settles && idleChange == nil:
-      ["No step comes, and the rest settles by itself.", "The rest settles by itself."]
     case .quiet(let span) where !waysOn.isEmpty:
-      advisedWaysOn + leadingOn(forms(ofQuiet: span).suffix(1) + ["No step comes."])
+      leadingOn(forms(ofQuiet: span).suffix(1) + ["No step comes."])
     case .quiet(let span): withAnswer(forms(ofQuiet: span))
     case .repeats(let retry) where !waysOn.isEmpty:
-      formsWithWaysOn(ofRepeating: retry)
+      leadingOn(forms(ofRepeating: retry))
     case .repeats(let retry): forms(ofRepeating: retry)
     case .looking where !waysOn.isEmpty: waysOn
     case .sceneEnds: ["The scene is about to end."]
@@ -67,19 +57,6 @@ package struct NextWords: Sendable {
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
-  }
-
-  /// Why's advice knows of repairs that no key makes.
-  private var advisedWaysOn: [String] {
-    guard let advice else { return [] }
-    return waysOn.map { "\(advice) \($0)" } + [advice]
-  }
-
-  /// What repeats, and how to end that, come before the keys.
-  private func formsWithWaysOn(ofRepeating retry: Step) -> [String] {
-    let forms = forms(ofRepeating: retry)
-    guard advice != nil else { return leadingOn(forms) }
-    return leadingOn([forms[0]]) + advisedWaysOn + leadingOn(Array(forms.dropFirst()))
   }
 
   private func leadingOn(_ verdicts: [String]) -> [String] {
@@ -96,7 +73,7 @@ package struct NextWords: Sendable {
   }
 
   private func withAnswer(_ forms: [String]) -> [String] {
-    guard let idleChange, advice == nil else { return forms }
+    guard let idleChange else { return forms }
     let answer =
       idleChange == .wokeNobody
       ? "Your change woke no controller." : "N shows whom your change wakes."
@@ -111,8 +88,7 @@ package struct NextWords: Sendable {
     if retry.kind == .asksForPreVotes {
       forms = ["etcd on \(retry.host) will ask for votes again and again, in vain."]
     }
-    let advised = advice.map { advice in forms.prefix(1).map { "\($0) \(advice)" } } ?? []
-    return advised + forms + ["The same steps repeat."]
+    return forms + ["The same steps repeat."]
   }
 
   private func forms(ofQuiet span: TimeSpan) -> [String] {
@@ -120,12 +96,9 @@ package struct NextWords: Sendable {
     let condition = hasClients ? ", unless a client acts" : ""
     let verdict =
       "No step comes in the next \(time)\(condition)."
-    guard span >= NextStep.horizon else {
-      if looksFurther { return [verdict + " Orrery speeds up to look further.", verdict] }
-      return isRunning ? [verdict] : [verdict + " Orrery has looked no further.", verdict]
-    }
-    guard let advice else { return [verdict] }
-    return ["\(verdict) \(advice)", "No step for \(time). \(advice)", verdict]
+    guard span < NextStep.horizon else { return [verdict] }
+    if looksFurther { return [verdict + " Orrery speeds up to look further.", verdict] }
+    return isRunning ? [verdict] : [verdict + " Orrery has looked no further.", verdict]
   }
 
   /// Rounded down, so that it stays true.
