@@ -19,7 +19,7 @@ package struct FrameChecks {
 
   package static let sizes: [(width: Int, height: Int)] = [(80, 24), (120, 36), (200, 50)]
   private static let mostSteps: Int = 12
-  private static let panes: [String] = [" Nodes ", " Pods ", " etcd "]
+  private static let panes: [String] = [" Nodes ", " Pods ", " Controller actions ", " etcd "]
   /// A small master has no row for it, and shows it among its notes while it acts.
   private static let guest: Process.Role = .cloudControllerManager
 
@@ -50,9 +50,6 @@ package struct FrameChecks {
     let outline = FrameOutline(loop.state)
     let world = loop.session.timeline.world
     var faults = Self.panes.filter { !screen.contains($0) }.map { "the pane\($0)is missing" }
-    if ![" Controller actions ", " Actions ", " What it cost"].contains(where: screen.contains) {
-      faults.append("the actions pane is missing")
-    }
     if let first {
       faults += Self.moves(from: first, to: outline, in: world)
     } else {
@@ -80,11 +77,7 @@ package struct FrameChecks {
       }
       .map { "\($0) has moved" }
     }
-    // In a narrow window, a chart or a decision may lie over etcd's pane.
-    let isCovered = [first, outline].contains { $0.panes["etcd"] == nil }
-    let covered = isCovered ? ["etcd", "Controller actions"] : []
-    let panes = [first, outline].map { $0.panes.filter { !covered.contains($0.key) } }
-    return moved(panes[0], panes[1]) + moved(healthyBoxes(first), healthyBoxes(outline))
+    return moved(first.panes, outline.panes) + moved(healthyBoxes(first), healthyBoxes(outline))
   }
 
   /// The selector, label, request or image that the user's step has changed must be in the picture.

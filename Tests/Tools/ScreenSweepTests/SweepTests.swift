@@ -131,7 +131,7 @@ struct SweepTests {
         let readsActions = [.effectAboveCause, .noReason].contains(kind)
         // In fewer columns, NOW has no room to say which pods get requests.
         let width = readsActions ? 200 : bug == .nowIgnoresRoutes ? 150 : 80
-        // In more rows, COST takes the last caption's place.
+        // In more rows, LAST keeps a caption that has had its time.
         let height = bug == .captionNeverRetired ? 19 : readsActions ? 60 : 24
         // So few rows have no NOW, which is where the sweep looks for a trouble's explanation.
         let hasNow = bug != .captionNeverRetired

@@ -40,6 +40,20 @@ import Testing
     #expect(rules(broken: sweep) == [.titles, .squares])
   }
 
+  @Test func aRowThatFillsBeforeItsLoopActsIsFound() throws {
+    var world = try #require(Self.shop)
+    world.plant(.gridTrustsSlices)
+    let story = RandomStory([Action(.kubectl("scale deployment web --replicas=5"))], in: world)
+    #expect(rules(broken: TextSweep(story)) == [.squares])
+  }
+
+  @Test func anAgeThatStandsIsFound() throws {
+    let sweep = TextSweep(try story(.kubectl("scale deployment web --replicas=4"))) { screen in
+      screen.actionRows = screen.actionRows.map { $0.replacing(/\d+s $/, with: "0s ") }
+    }
+    #expect(rules(broken: sweep) == [.durations])
+  }
+
   @Test func aSecondStateAndALateNextAreFound() throws {
     let stopped = try story(fault("process/master-1/etcd"))
     #expect(rules(broken: TextSweep(stopped)).isDisjoint(with: [.states, .next]))

@@ -20,6 +20,8 @@ package struct DrawnScreen: Sendable {
   package var cards: [String: String] = [:]
   /// With its title. Empty if the pane is missing.
   package var etcdRows: [String]
+  package var actionRows: [String]
+  let widthOfPods: Int
 
   package init(_ frame: ScreenFrame, _ outline: FrameOutline) {
     func text(in rect: Rect?) -> [String] {
@@ -32,6 +34,10 @@ package struct DrawnScreen: Sendable {
     now = frame.line(labelled: "NOW") ?? ""
     next = frame.line(labelled: "NEXT") ?? ""
     etcdRows = text(in: outline.panes["etcd"])
+    let pods = outline.panes["Loops"] ?? .zero
+    widthOfPods = pods.right
+    let width = (outline.panes["etcd"]?.x ?? pods.right) - pods.right
+    actionRows = text(in: Rect(x: pods.right, y: pods.y, width: width, height: pods.height))
     for item in outline.boxes {
       let words = text(in: item.frame).flatMap { $0.split(separator: " ") }.joined(separator: " ")
       if item.name == item.machine {

@@ -19,11 +19,18 @@ enum DurationRule {
   }
 
   /// One that has become shorter belongs to something new.
-  static func breaches(from earlier: DrawnScreen, to later: DrawnScreen, after passed: Span)
+  ///
+  /// - Parameter hasSteps: whether anything was done in between, which may look like an earlier action.
+  static func breaches(
+    from earlier: DrawnScreen, to later: DrawnScreen, after passed: Span, hasSteps: Bool
+  )
     -> [String]
   {
-    let before = durations(in: earlier)
-    return durations(in: later).sorted { $0.key < $1.key }.compactMap { subject, new in
+    guard passed > .seconds(1) else { return [] }
+    let before = durations(in: earlier).merging(hasSteps ? [:] : ages(in: earlier)) { old, _ in old
+    }
+    let after = durations(in: later).merging(ages(in: later)) { old, _ in old }
+    return after.sorted { $0.key < $1.key }.compactMap { subject, new in
       guard let old = before[subject], new.seconds >= old.seconds else { return nil }
       let lag = Int(passed.wholeSeconds) - (new.seconds - old.seconds)
       guard lag > max(old.precision, new.precision) else { return nil }
@@ -31,13 +38,25 @@ enum DurationRule {
     }
   }
 
+  private static func ages(in screen: DrawnScreen) -> [String: Duration] {
+    var found: [String: Duration] = [:]
+    for words in screen.actionRows.map({ $0.split(separator: " ") }) {
+      guard let age = words.last, age.first?.isNumber == true, !words.contains("will") else {
+        continue
+      }
+      found["the age of \"\(words.dropLast().joined(separator: " "))\""] = Duration(age)
+    }
+    return found
+  }
+
   /// By what they measure: the chart's time so far, a silence on a wire, and what NOW says has lasted.
   private static func durations(in screen: DrawnScreen) -> [String: Duration] {
     var found: [String: Duration] = [:]
-    for row in screen.rows {
+    for row in screen.rows where row.contains(where: "┼✗♡".contains) {
       // It counts from the last mark of the chart's axis.
       if let match = row.firstMatch(of: /(\d[\dhms.]*) so far/) {
-        found["the time since mark \(row.count { $0 == "┼" })"] = Duration(match.1)
+        let stretches = row[..<match.range.lowerBound].matches(of: /\d[\dhms]*/).map(\.output)
+        found["the time after \(stretches) on the chart"] = Duration(match.1)
       }
       let silences = row.matches(of: /(?:✗|♡ unheard) (?:[a-z]+ )*(\d[\dhms.]*)/)
       for (index, match) in silences.enumerated() {

@@ -1,7 +1,7 @@
 /// Two places that name one component must give it the same state.
 enum StateRule {
   enum State: CaseIterable {
-    case stopped, paused, exited, starting, off, running
+    case stopped, paused, exited, waiting, starting, off, running
 
     /// Nil if the text names none. A role in Raft is one only for a member that runs.
     init?(in text: String) {
@@ -17,7 +17,8 @@ enum StateRule {
       case .stopped: ["stopped"]
       case .paused: ["paused"]
       case .exited: ["exited"]
-      case .starting: ["starting", "starts"]
+      case .waiting: ["waiting"]
+      case .starting: ["starting"]
       case .off: ["off"]
       case .running: ["leader", "follower", "candidate", "vote", "votes", "active", "standby"]
       }
@@ -30,7 +31,7 @@ enum StateRule {
     "kube-controller-manager": "controller manager", "containerd": "runtime",
   ]
   private static let predicates: [String] = [
-    "is stopped", "is paused", "has exited", "is starting",
+    "is stopped", "is paused", "has exited", "is waiting to restart", "is starting",
   ]
 
   static func breaches(in screen: DrawnScreen) -> [String] {

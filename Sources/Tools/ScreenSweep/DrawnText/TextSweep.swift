@@ -1,3 +1,4 @@
+import SimulationKernel
 import Application
 import Basics
 import Branching
@@ -40,21 +41,20 @@ package struct TextSweep: Sendable {
   private static let stepsPerAction: Int = 14
   /// After the steps, time passes for this long, so that durations have to follow.
   private static let lastWait: TimeSpan = .seconds(20)
-  private static let titles: [[String]] = [
-    ["Nodes"], ["Pods"], ["Controller actions", "Actions"], ["etcd"],
-  ]
+  private static let titles: [String] = ["Nodes", "Pods", "Controller actions", "etcd"]
 
   /// - Parameter distort: changes each screen before it is read, to plant a bug.
   package init(_ story: RandomStory, distort: (inout DrawnScreen) -> Void = { _ in }) {
     for count in 1...story.actions.count {
       let timeline = story.timeline(ofFirst: count)
       var loop = DashboardLoop(pausedOn: timeline.world)
-      loop.replay(timeline, from: story.timeline(ofFirst: count - 1).now)
+      let before = story.timeline(ofFirst: count) { $0 < count - 1 }.now - .milliseconds(1)
+      loop.replay(timeline, from: before)
       var blame = BlameRule(story, afterFirst: count)
-      var earlier: Moment?
-      func read() {
+      var earlier = Self.moment(of: &loop, distort)
+      func read(reaching step: Step?) {
         let moment = Self.moment(of: &loop, distort)
-        check(moment, after: earlier, &blame)
+        check(moment, after: earlier, reaching: step, &blame)
         earlier = moment
       }
       var shown: Step?
@@ -62,11 +62,12 @@ package struct TextSweep: Sendable {
         loop.press("N")
         while loop.session.seek != nil { loop.edit { $0.advance(now: 1) { true } } }
         guard let step = loop.session.storyStatus.guided?.step, step != shown else { break }
+        // A fault is an input, and no delivery.
+        read(reaching: step.actor == .user ? nil : step)
         shown = step
-        read()
       }
       loop.edit { $0.updateSession { $0.pass(Self.lastWait) } }
-      read()
+      read(reaching: nil)
     }
   }
 
@@ -84,9 +85,14 @@ package struct TextSweep: Sendable {
     return Moment(screens: screens, timeline: loop.session.timeline)
   }
 
-  private mutating func check(_ moment: Moment, after earlier: Moment?, _ blame: inout BlameRule) {
+  private mutating func check(
+    _ moment: Moment, after earlier: Moment, reaching step: Step?, _ blame: inout BlameRule
+  ) {
     let time = moment.timeline.now
-    let events = earlier.map { Self.events(from: $0.timeline, to: moment.timeline) }
+    let events = SquareRule.Events(from: earlier.timeline.world, to: moment.timeline.world)
+    let isQuiet = moment.timeline.world.trace.after(TraceID(earlier.timeline.world.trace.total))
+      .allSatisfy(\.record.note.isRoutine)
+    let deliveries = moment.timeline.world.events - earlier.timeline.world.events
     for (size, screen) in moment.screens.enumerated() {
       func note(_ rule: Rule, _ texts: [String]) {
         guard let text = texts.first, !breaches.contains(where: { $0.rule == rule }) else { return }
@@ -97,30 +103,21 @@ package struct TextSweep: Sendable {
       note(.states, StateRule.breaches(in: screen))
       note(.next, NextRule.breaches(in: screen))
       note(.blame, blame.breaches(in: screen.now, at: time))
-      guard let earlier, let events else { continue }
       let (before, passed) = (earlier.screens[size], time - earlier.timeline.now)
-      note(.durations, DurationRule.breaches(from: before, to: screen, after: passed))
+      note(
+        .durations,
+        DurationRule.breaches(
+          from: before, to: screen, after: passed, hasSteps: !isQuiet))
+      if let step {
+        note(.next, NextRule.breaches(in: before, reaching: step, afterDeliveries: deliveries))
+      }
       note(.squares, SquareRule.breaches(from: before, to: screen, after: events))
     }
   }
 
   private static func missingTitles(in screen: DrawnScreen) -> [String] {
     let text = screen.text
-    return titles.filter { forms in !forms.contains { text.contains(" \($0) ─") } }.map { $0[0] }
-  }
-
-  private static func events(from earlier: Timeline, to later: Timeline) -> SquareRule.Events {
-    var teller = Storyteller(before: earlier)
-    teller.read(earlier)
-    _ = teller.finish()
-    let steps = (teller.read(later) + teller.finish()).flatMap(\.members)
-    func livingPods(_ timeline: Timeline) -> Set<UID> {
-      let pods = timeline.world.userObjects(.pod).map(\.metadata)
-      return Set(pods.filter { $0.deletionTimestamp == nil }.map(\.uid))
-    }
-    return SquareRule.Events(
-      actors: Set(steps.flatMap { [$0] + $0.sequels }.map(\.actor)),
-      deletedPods: livingPods(earlier).subtracting(livingPods(later)).count)
+    return titles.filter { !text.contains(" \($0) ─") }
   }
 }
 
