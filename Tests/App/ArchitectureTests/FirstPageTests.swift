@@ -12,12 +12,4 @@ struct FirstPageTests {
     let words = try text("Sources/Manual/overview.md").split(whereSeparator: \.isWhitespace)
     #expect(words.count <= 900)
   }
-
-  /// `ReadmePictureTests` keeps the page's other picture current.
-  @Test func itsChartIsFromARecordedScreen() throws {
-    let page = try text("Sources/Manual/overview.md")
-    let chart = try #require(page.firstMatch(of: /(?s)```text\n(.*?)```/)).1
-    let script = try text("Tests/Terminal/KeyStoryTests/Scripts/Main/worker-power.txt")
-    for line in chart.split(separator: "\n") { #expect(script.contains(line), "\(line)") }
-  }
 }

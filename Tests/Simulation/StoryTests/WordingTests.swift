@@ -276,7 +276,7 @@ struct WordingTests {
       .unconfirmed(
         pod: "db-0", node: "worker-2", problem: "worker-2 is powered off", isKubelet: false),
       .runtimeDown(problem: "containerd on worker-2 is stopped"),
-      .stopping(graceSeconds: 30, preemption: nil),
+      .notStopped(node: "worker-2"), .stopping(graceSeconds: 30, preemption: nil),
       .notRequested, .budget("web"),
     ]
     var all = controllers.map(Obstacle.controller) + claims.map { Obstacle.claim(data, $0) }

@@ -102,7 +102,17 @@ struct Console: @unchecked Sendable {
     for _ in 0..<5_000 where session.storyStatus.ending == nil { turn([]) }
   }
 
-  /// Lets the guided pace run until COST is the top line, and returns each LAST that was drawn.
+  /// The bars of the chart, once its story is over and has cost something.
+  var cost: String? {
+    session.storyStatus.ending.flatMap { $0.hasCost ? $0.barList : nil }
+  }
+
+  /// What a script has at the end of a story.
+  var closingLines: [String] {
+    (cost.map { ["  CHART " + $0] } ?? []) + ["NOW", "NEXT"].map { "  \($0) \(sentence($0))" }
+  }
+
+  /// Lets the guided pace run until the story is over, and returns each LAST that was drawn.
   ///
   /// - Parameter note: gets the lines of a script, with each NOW that was drawn.
   mutating func watchCaptions(noting note: ([String]) -> Void = { _ in }) -> [String] {
@@ -110,7 +120,8 @@ struct Console: @unchecked Sendable {
     var present = ""
     note(captions.map { "     " + $0 })
     if !session.isRunning { press("space") }
-    for _ in 0..<5_000 where sentence("COST").isEmpty {
+    for _ in 0..<5_000 where session.storyStatus.ending == nil || session.storyStatus.isReadingStep
+    {
       if sentence("LAST") != captions.last {
         captions.append(sentence("LAST"))
         note(["\(world.now.clock.dropFirst(3).prefix(4)) \(sentence("LAST"))"])
@@ -169,7 +180,7 @@ struct Console: @unchecked Sendable {
     return copy.draw(width: width, height: height).buffer.plainText()
   }
 
-  /// LAST, COST, NOW or NEXT as it is drawn, in one line.
+  /// LAST, NOW or NEXT as it is drawn, in one line.
   func sentence(_ label: String) -> String {
     let rows = frame.buffer.plainText().components(separatedBy: "\n")
     guard let first = rows.firstIndex(where: { $0.hasPrefix(" \(label) ") }) else { return "" }

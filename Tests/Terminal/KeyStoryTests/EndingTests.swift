@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Foundation
 import Inspection
 import KubeAPI
 import StoryPlayback
@@ -37,8 +38,8 @@ struct EndingTests {
     var skipped = begun
     skipped.press("}")
     #expect(skipped.session.storyStatus.ending?.lines == ending.lines)
-    #expect(skipped.sentence("COST").hasPrefix("50% of requests to cache and 17% to web failed"))
-    #expect(skipped.sentence("LAST").isEmpty)
+    #expect(skipped.cost?.contains(/cache requests \(50% fail.*web requests \(17% fail/) == true)
+    #expect(!skipped.sentence("LAST").isEmpty)
 
     var guided = begun
     var fast = begun
@@ -68,29 +69,53 @@ struct EndingTests {
   }
 
   @Test func fiveActionsAreNamedApartAt80Columns() {
-    let console = console(
+    var console = console(
       "fail node/worker-2", "goto 70s", "scale deployment web --replicas=8", "goto 130s",
       "fail node/master-1", "goto 170s", "heal node/master-1", "goto 185s", "heal all", "goto 5m")
+    console.press("}")
     let screen = console.screen(width: 80, height: 24)
-    #expect(screen.contains(/off(·|  +)scale(·|  +)off(·|  +)repair(·|  +)repair/), "\(screen)")
+    #expect(
+      screen.contains(/off(·|  +)scale(·|  +)NotReady(·|  +)off(·|  +)repair(·|  +)repair/),
+      "\(screen)")
   }
 
-  @Test(arguments: [(80, 24), (120, 36), (200, 50)])
-  func theChartGrowsDuringAWait(width: Int, height: Int) {
+  @Test(arguments: [(120, 60), (200, 50)])
+  func theChartGrowsInRowsOfItsOwn(width: Int, height: Int) {
     var console = console("fail node/worker-2", "goto 90s")
     let early = console.screen(width: width, height: height)
-    // Only a wide window has a place for it beside the loops.
-    let grows = early.contains("What it costs so far") && early.contains("30s so far")
-    #expect(grows == (width >= 160), "\(early)")
+    #expect(early.contains("What it costs so far") && early.contains("30s so far"), "\(early)")
     console.enter("goto 8m")
     let late = console.screen(width: width, height: height)
     #expect(late.contains(/NotReady +evicted/) && late.contains("6 of 8 ready"), "\(late)")
-    #expect(late.contains(" COST ") && !late.contains(" LAST "), "\(late)")
+    #expect(late.contains(" Controller actions ─") && late.contains(" Pods ─"), "\(late)")
+  }
+
+  @Test(arguments: [(80, 24), (120, 36)], ["esc", "f", "backspace"])
+  func elsewhereOnlyAKeyOpensTheChart(size: (Int, Int), closing: String) {
+    var console = console("fail node/worker-2", "goto 8m")
+    console.size = size
+    var screen: String { console.screen(width: size.0, height: size.1) }
+    #expect(screen.contains(/Controller actions ─+ \} .*cost/), "\(screen)")
+    #expect(!screen.contains("What it cost"), "\(screen)")
+    console.press("}")
+    #expect(screen.contains(/NotReady +evicted/) && screen.contains(" etcd ─"), "\(screen)")
+    console.press(closing)
+    #expect(!screen.contains("What it cost") && screen.contains(" Pods ─"), "\(screen)")
+  }
+
+  @Test func theManualsChartIsTheScreens() throws {
+    let page = try String(
+      contentsOfFile: Repository.path("Sources/Manual/overview.md"), encoding: .utf8)
+    let chart = try #require(page.firstMatch(of: /(?s)```text\n(.*?)```/)).1
+    var console = console("fail node/worker-2", "goto 8m")
+    console.press("}")
+    let screen = console.screen(width: 80, height: 24)
+    for line in chart.split(separator: "\n") { #expect(screen.contains(line), "\(screen)") }
   }
 
   @Test func theEndNamesWhatIsLeftAndTheWayOn() {
     var console = console("fail node/master-1", "goto 3m")
-    #expect(console.sentence("NOW").contains("etcd can lose no more members."))
+    #expect(console.sentence("NOW") == "master-1 is off.")
     #expect(console.sentence("NEXT").contains("Press H to power on master-1, or press Backspace"))
     console.select(machine: "master-1")
     console.press("")
@@ -104,7 +129,7 @@ struct EndingTests {
   func aStoryEndsBesideWhatRepeats(line: String) {
     var console = console(line, "goto 5m", "fail node/worker-4 cut")
     console.press("}")
-    #expect(console.sentence("COST").contains("requests to web failed"))
+    #expect(console.cost?.contains(/requests \((web: )?\d+% fail/) == true)
     #expect(console.world.now < .zero + .minutes(12))
   }
 
@@ -131,11 +156,11 @@ struct EndingTests {
 
   @Test func aLatentFaultCostsNothingUntilItsHarmShows() {
     var console = console("fail process/worker-1/kube-proxy", "goto 2m")
-    #expect(console.sentence("COST").hasPrefix("Nothing so far."))
+    #expect(console.cost == "nothing.")
     console.press("x")
     console.enter("goto 3m")
     let rows = console.screen(width: 120, height: 36).split(separator: "\n")
-    #expect(console.sentence("COST").contains("of requests to web have failed"))
+    #expect(console.cost?.contains(/web: \d+% fail for \w+ so far/) == true)
     // The cross hangs under the first worker, whose rules are old.
     let bar = rows.first { $0.contains("users ▶") } ?? ""
     #expect(bar.prefix(24).contains("✗") && bar.count { $0 == "✗" } == 1, "\(bar)")

@@ -26,7 +26,7 @@ struct FourStoriesTests {
           let captions = console.watchCaptions { lines += $0 }
           // The first caption is the user's own step.
           if index > 0 { #expect(captions.count - 1 <= Self.mostCaptionsOfReturn, "\(captions)") }
-          lines += ["COST", "NOW", "NEXT"].map { "  \($0) \(console.sentence($0))" }
+          lines += console.closingLines
         }
         let script = lines.map { $0.withoutGeneratedNames + "\n" }.joined()
         #expect(!script.contains("…"), "a sentence is cut:\n\(script)")

@@ -54,16 +54,16 @@ struct GridTrial {
     }
     let phase = json["status"]?["phase"]?.stringValue
     let isGoing = json["metadata"]?["deletionTimestamp"] != nil
-    let isActive = !isGoing && phase != "Succeeded" && phase != "Failed"
-    let owner = pod.metadata.controller?.kind
-    if owner != nil { expect(.replicas, isPresent: isActive || owner == "StatefulSet") }
+    let hasEnded = !isGoing && (phase == "Succeeded" || phase == "Failed")
+    expect(.replicas, isPresent: true)
     expect(.scheduler, isPresent: json["spec"]?["nodeName"] != nil)
 
     let conditions = json["status"]?["conditions"]?.arrayValue ?? []
     let isReady = conditions.contains {
       $0.string("type") == "Ready" && $0.string("status") == "True"
     }
-    expect(.kubelets, isPresent: isReady && !isGoing && running.contains(pod.key))
+    let isPlaced = json["spec"]?["nodeName"] != nil
+    expect(.kubelets, isPresent: isPlaced && !hasEnded && (isReady || isGoing))
 
     let endpoint = Endpoint(pod: pod.key, ip: json["status"]?["podIP"]?.stringValue ?? "")
     // A deleted Service's slices outlast it for a moment.

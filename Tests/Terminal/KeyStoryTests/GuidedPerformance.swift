@@ -2,7 +2,7 @@ import TestSupport
 
 @testable import Dashboard
 
-/// Plays a story as a viewer watches it: after each move, the guided pace runs until COST comes.
+/// Plays a story as a viewer watches it: after each move, the guided pace runs until the story is over.
 struct GuidedPerformance {
   private(set) var captionsOfMoves: [[String]] = []
   private var lines: [String]
@@ -21,9 +21,7 @@ struct GuidedPerformance {
       let captions = console.watchCaptions()
       captionsOfMoves.append(captions)
       lines += captions.map { "  " + $0 }
-      lines += ["COST", "NOW", "NEXT"].filter { !console.sentence($0).isEmpty }.map {
-        "  \($0) \(console.sentence($0))"
-      }
+      lines += console.closingLines
     }
   }
 }

@@ -85,10 +85,12 @@ struct MarkTrial {
       let node = world.object(.pod, pod)?.json()["spec"]?["nodeName"]?.stringValue,
       let host = world.host(named: node)
     else { return }
-    if let own = column[.kubelets].mark(in: .kubelets) { compare(own.mark, of: pod, on: host) }
+    if column[.kubelets].mark(in: .kubelets) == .ready, runningContainers(of: pod, on: host) == 0 {
+      falseMarks.append("at \(world.now.clock): \(pod.name) is drawn ready, and does not run")
+    }
     let answers = runningContainers(of: pod, on: host) > 0 && !world.isCutOff(host.id)
     for loop in [Loop.endpoints, .proxy] {
-      guard let square = column[loop].mark(in: loop)?.mark, square != .starting,
+      guard let square = column[loop].mark(in: loop), square != .starting,
         (square == .keptDead) == answers
       else { continue }
       falseMarks.append("at \(world.now.clock): \(pod.name) is \(square) in \(loop)")

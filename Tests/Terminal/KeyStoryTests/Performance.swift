@@ -98,7 +98,7 @@ struct Performance {
     }
     if !console.hasRecovered { lines.append("      NEXT " + console.sentence("NEXT")) }
     if let ending = console.session.storyStatus.ending {
-      lines.append("      COST " + Cost(of: ending).text)
+      lines.append("      Cost: " + Cost(of: ending).text)
       lines += ending.lines.map { "        " + $0 }
       endings.append((ending, console.state.timeline))
     }

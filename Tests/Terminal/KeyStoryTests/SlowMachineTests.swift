@@ -68,7 +68,7 @@ private struct Viewing {
     guard let ending, !isEndingShown else { return }
     let delay = session.timeline.now - (session.storyStatus.guided?.step?.at ?? .zero)
     lines += [
-      delay < .seconds(1) ? "with the last step:" : "later:", "COST " + Cost(of: ending).text,
+      delay < .seconds(1) ? "with the last step:" : "later:", "Cost: " + Cost(of: ending).text,
     ]
   }
 }
@@ -81,7 +81,7 @@ struct SlowMachineTests {
     let fast = try Viewing(story, slowness: 1).lines
     let slow = try Viewing(story, slowness: 10).lines
     #expect(slow == fast)
-    #expect(fast.contains { $0.hasPrefix("COST ") }, "\(fast)")
+    #expect(fast.contains { $0.hasPrefix("Cost: ") }, "\(fast)")
     #expect(!fast.contains("NEXT has given up"))
   }
 

@@ -40,9 +40,10 @@ struct MarkTableTests {
         let facts = PodFacts(
           stored: stored, status: try #require(Self.statuses[stored]), real: real)
         let look = PodMark(facts)
-        let route = try #require(LoopGrid.Cell.has(facts).mark(in: .proxy)).mark
+        let square = try #require(LoopGrid.Cell.has(facts).mark(in: .replicas))
+        let route = try #require(LoopGrid.Cell.has(facts).mark(in: .proxy))
         table += Self.line([
-          stored, real, look.mark, look.role, look.square, route, Self.words(look.words),
+          stored, real, look.mark, look.role, square, route, Self.words(look.words),
         ])
         #expect((look.mark == .stopping) == (real == .stopping), "only a signal stops a pod")
         #expect((look.mark == .ready) == facts.isWorking)
@@ -66,7 +67,7 @@ struct MarkTableTests {
 
   @Test func aPodThatIsCutOffIsRedInEveryLoop() {
     let facts = PodFacts(stored: .ready, status: .running, real: .running, isCutOff: true)
-    #expect(Loop.allCases.allSatisfy { LoopGrid.Cell.has(facts).mark(in: $0)?.mark == .keptDead })
+    #expect(Loop.allCases.allSatisfy { LoopGrid.Cell.has(facts).mark(in: $0) == .keptDead })
     #expect(PodMark(facts).mark == .ready)
   }
 }

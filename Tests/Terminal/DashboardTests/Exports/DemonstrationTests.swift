@@ -33,7 +33,7 @@ import Testing
     #expect(lesson.scenes.last?.explanation.contains("until its kubelet confirms") == true)
     let told = lesson.scenes.map(\.explanation).joined(separator: " ")
     #expect(told.contains(/NotReady.*evicts.*creates/.dotMatchesNewlines()), "\(told)")
-    let endings = told.matches(of: /What it cost: .*failed.*pods ready for 5m/)
+    let endings = told.matches(of: /What it cost: .*% fail.*of 8 ready for 5m/)
     #expect(endings.count == 1, "\(told)")
     let questions = lesson.scenes.compactMap(\.prediction?.question)
     #expect(questions.count >= 2 && Set(questions).count == questions.count, "\(questions)")
@@ -203,7 +203,7 @@ import Testing
     bench.session.start("etcdutl snapshot restore a.db", isConfirmed: true)
     bench.settle()
     let handout = try saved(bench).handout
-    #expect(handout.contains(/What it cost: .*shop has 0 of 1 pods ready\./), "\(handout)")
+    #expect(handout.contains(/What it cost: .*shop: 0 of 1 ready.*kubectl \(down/), "\(handout)")
   }
 
   @Test func aTitleStaysAsItIsTyped() throws {

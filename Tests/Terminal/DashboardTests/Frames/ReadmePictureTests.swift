@@ -30,17 +30,19 @@ import Testing
     desk.loop.edit { $0.state.travel.isOn = true }
     desk.press("j space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
-    let frameOfFault = 60
-    var framesOfChart = 0
+    let (frameOfFault, framesBeforeChart) = (60, 150)
+    var (framesAtRest, framesOfChart) = (0, 0)
     for frame in 0..<6_000 where framesOfChart < 240 {
-      desk.frame(keys: frame == frameOfFault ? [.char("f")] : [])
+      framesAtRest += desk.text.contains("} shows") ? 1 : 0
+      let opensChart = framesAtRest == framesBeforeChart && framesOfChart == 0
+      desk.frame(keys: frame == frameOfFault ? [.char("f")] : opensChart ? [.char("}")] : [])
       desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
       if desk.text.contains("What it cost") { framesOfChart += 1 }
     }
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
     #expect(["<animate", "NotReady", "evicts"].allSatisfy(svg.contains))
-    #expect(desk.text.contains(" COST ") && desk.text.contains("What it cost"), "\(desk.text)")
+    #expect(desk.text.contains("What it cost"), "\(desk.text)")
     expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
   }
 

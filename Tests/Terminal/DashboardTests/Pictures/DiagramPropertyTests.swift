@@ -253,10 +253,7 @@ extension Desk {
   }
 
   fileprivate var missingPanes: [String] {
-    // The title makes room for the name of whoever acts.
-    let actionsTitle =
-      [" What it cost", " Actions ─"].first(where: text.contains) ?? " Controller actions ─"
-    let titles = [" Nodes ─", " Pods ─", " etcd ─", actionsTitle]
+    let titles = [" Nodes ─", " Pods ─", " etcd ─", " Controller actions ─"]
     let nodes = state.observation.nodes
     let drawn = Set(pictureSpots.filter { $0.pane == .nodes }.map(\.index))
     // Among many workers, a cell may stand for several.

@@ -181,7 +181,7 @@ struct DiagramTests {
     (desk.width, desk.height) = (44, 40)
     desk.frame()
     let words = [
-      "master-3", "★ LEADER", "API server", "controllers", "worker-5", "Controller actions",
+      "master-3", "★ LEADER", "API server", "★ manager", "worker-5", "Controller actions",
     ]
     #expect(words.allSatisfy(desk.text.contains), "\(desk.text)")
   }

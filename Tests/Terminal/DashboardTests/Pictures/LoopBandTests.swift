@@ -12,7 +12,7 @@ import Testing
     desk.press("esc")
     desk.pass(.seconds(40))
     desk.settle()
-    #expect(desk.line(with: "ReplicaSet").contains(/□ ?□ .*held/), "\(desk.text)")
+    #expect(desk.line(with: "created").contains(/□ ?□ .*held/), "\(desk.text)")
   }
 
   @Test func afterASkipLastTellsTheLastStep() {
@@ -32,7 +32,7 @@ import Testing
     desk.pass(.minutes(18))
     desk.press("esc")
     desk.settle()
-    #expect(desk.line(with: "COST").contains("cache"), "\(desk.text)")
+    #expect(desk.session.storyStatus.ending?.barList.contains("cache") == true, "\(desk.text)")
   }
 
   @Test func noHeartIsGreenWhileTheOnlyMasterBoots() {

@@ -236,6 +236,7 @@ struct PictureTests {
     desk.frame()
     #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
     #expect(
-      ["OFF", "Xweb", "marked Ready", "web 5/6"].allSatisfy(desk.text.contains), "\(desk.text)")
+      ["OFF", "X cache web", "marked Ready", "web 5/6"].allSatisfy(desk.text.contains),
+      "\(desk.text)")
   }
 }

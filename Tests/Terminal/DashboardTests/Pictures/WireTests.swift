@@ -24,7 +24,7 @@ struct WireTests {
       // The smallest screen has them in the footer, and only while something is wrong.
       let nextStep = size.1 > 16 ? [" NOW ", " NEXT "] : []
       let titles = nextStep + ["Nodes", "Pods", " etcd ─"]
-      #expect(desk.text.contains(/Controller actions|What it cost/), "\(desk.text)")
+      #expect(desk.text.contains("Controller actions"), "\(desk.text)")
       #expect(titles.allSatisfy(desk.text.contains), "\(desk.text)")
       guard size.0 >= 80 else { continue }
       let shown = Set(desk.last.geometry.spots.filter { $0.pane == .etcd }.map(\.index))

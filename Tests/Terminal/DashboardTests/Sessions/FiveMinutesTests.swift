@@ -14,8 +14,8 @@ import Testing
     ["marked Ready", "requests to", "NotReady", "evicts", "8 pods are ready"],
     ["Why? worker-2", "you cut the power of worker-2", "Undone: worker-2 loses power"],
     ["takes the leader's Lease", "you powered on master-1"], ["reports web rolled out"],
-    ["is held, and does nothing", "web 6/8", "□"],
-    ["2 pods of web", "scheduler     ■■■■■■■■", "10 pods are ready"],
+    ["is held", "web 6/8", "□"],
+    ["2 pods of web", "routed    ■■■■■■■■", "10 pods are ready"],
   ]
 
   private func steps(in page: String) throws -> [[String]] {

@@ -146,7 +146,7 @@ import Testing
       now: "has all that was asked for", next: "No step comes in the next 15 minutes"),
     Situation(
       steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
-      now: "goes down and up",
+      now: "fail: they time out",
       next: "Kubernetes does not watch it"),
     Situation(
       steps: [
@@ -162,7 +162,7 @@ import Testing
       next: "No step comes in the next 15 minutes"),
     Situation(
       steps: ["fail node/master-1", "fail disk/master-3 full", "40"],
-      now: "etcd keeps exiting on master-3, whose disk is full",
+      now: "The disk of master-3 is full, and etcd there",
       next: "will exit as the leader in"),
     Situation(
       steps: [
@@ -175,7 +175,7 @@ import Testing
         "fail node/worker-1", "420",
       ],
       now: "db-0 is Terminating, but worker-1 is off",
-      next: "force-delete the pod"),
+      next: "Press f to power on worker-1"),
     Situation(
       steps: [workload("Deployment", pod: "nodeSelector: {disk: ssd}"), "20"],
       now: "no node has disk=ssd", next: "will report db as stalled in"),
@@ -186,10 +186,11 @@ import Testing
       now: "no suitable node has enough CPU", next: "will find no node for a pod of db again"),
     Situation(
       steps: [workload("DaemonSet", pod: "schedulerName: absent"), "20"],
-      now: "no scheduler here is named absent", next: "Name a scheduler that exists"),
+      now: "no scheduler here is named absent", next: "Press Backspace to undo"),
     Situation(
       steps: [job("exit 1", spec: "backoffLimit: 0"), "30"],
-      now: "has failed for good: the container main exited with code 1", next: "create it again"),
+      now: "has failed for good: the container main exited with code 1",
+      next: "Press Backspace to undo"),
     Situation(
       steps: [
         claim("storageClassName: ''"), workload("Deployment", pod: mount, container: mounter), "30",
@@ -209,14 +210,14 @@ import Testing
       now: "worker-2 is cordoned", next: "No step comes in the next 15 minutes"),
     Situation(
       steps: ["rollout pause deployment web", "set image deployment/web nginx=nginx:1.28", "20"],
-      now: "the rollout is paused", next: "rollout resume deployment/web"),
+      now: "the rollout is paused", next: "Press Backspace to undo"),
     Situation(
       steps: [
         "create pdb all --selector=app=web --min-available=6", "5",
         "drain worker-2 --ignore-daemonsets --force", "3",
       ],
       now: "the disruption budget all allows no eviction",
-      next: "relax the budget"),
+      next: "evict a pod of web again and again"),
     Situation(
       steps: [
         workload(
@@ -255,8 +256,8 @@ import Testing
     var desk = Situation(steps: steps.dropLast(), now: "", next: "").play()
     if desk.state.guidedPace == nil { desk.press("a") }
     desk.command(steps[steps.count - 1])
-    return (0..<10).map { _ in
-      desk.press("N")
+    return (0...10).map { presses in
+      if presses > 0 { desk.press("N") }
       desk.settle()
       return read(desk)
     }

@@ -101,7 +101,8 @@ import Testing
     #expect(desk.next.contains("will preempt"), "\(desk.text)")
     desk.command("get pods")
     desk.press("esc")
-    #expect(desk.next.contains("Done meanwhile: the scheduler preempts"), "\(desk.text)")
+    #expect(!desk.next.contains("preempt"), "\(desk.text)")
+    #expect(desk.line(with: "LAST").contains("preempts"), "\(desk.text)")
   }
 
   @Test func aLocalServicesRulesHaveOnlyTheNodesOwnPods() throws {

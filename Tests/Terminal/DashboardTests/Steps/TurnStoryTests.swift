@@ -36,7 +36,8 @@ struct TurnStoryTests {
     var desk = settled()
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.step(until: "ReplicaSet controller creates")
-    #expect(desk.text.contains("v2 wants 3 and counts 0"), "\(desk.text)")
+    let step = desk.session.storyStatus.guided?.step
+    #expect(step?.reason.contains("v2 wants 3 and counts 0") == true, "\(desk.text)")
   }
 
   @Test func whatTheKubeletHasFoundIsNotSaidToBeMissing() {

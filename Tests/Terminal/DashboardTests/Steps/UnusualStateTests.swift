@@ -85,7 +85,7 @@ import Testing
           "nodeName: worker-1, initContainers: [{name: i, image: busybox, command: [sleep, '999']}]"
         ),
         "15", "fail process/worker-1/kubelet", "2",
-      ], shows: "late worker-1 starting", neverShows: "worker-1 placed"),
+      ], shows: "late worker-1 Init:0/1", neverShows: "worker-1 placed"),
     Case(
       lines: quota + ["scale deployment web --replicas=8", "5", "run x --image=nginx"],
       shows: "the quota team forbids it"),

@@ -99,12 +99,6 @@ struct Desk {
     now += frameMicroseconds
   }
 
-  /// Draws the frame that comes before the ending has been measured.
-  mutating func dropEnding() {
-    loop.app.updateSession { $0.story.chartKeeper = nil }
-    last = loop.draw(width: width, height: height)
-  }
-
   /// The guided pace needs to know the next step, because it races there.
   private var looksFarAhead: Bool {
     LookingAheadTrait.isOn || state.isRunning && state.guidedPace != nil

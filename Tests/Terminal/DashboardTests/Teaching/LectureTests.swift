@@ -146,7 +146,7 @@ struct LectureTests {
 
       let comment: Comment = "scene \(index + 1), after \(frames) frames\n\(desk.text)"
       let keepsStage = desk.state.sceneStage != nil
-      #expect(keepsStage || [" LAST ", " COST "].contains(where: desk.text.contains), comment)
+      #expect(keepsStage || desk.text.contains(" LAST "), comment)
       #expect([" NOW ", " NEXT ", "Return to the scene"].allSatisfy(desk.text.contains), comment)
       #expect(
         !desk.text.contains("Answer:") && !desk.text.contains(scenes[index].explanation.prefix(30)),
