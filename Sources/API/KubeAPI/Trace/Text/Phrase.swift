@@ -4,7 +4,8 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
 
   private static let irregularPasts: KeyValuePairs<String, String> = [
     "admit": "admitted", "be": "was", "begin": "began", "bind": "bound", "break": "broke",
-    "bring": "brought", "cancel": "cancelled", "cut": "cut", "do": "did", "drop": "dropped", "find": "found", "get": "got",
+    "bring": "brought", "cancel": "cancelled", "cut": "cut", "do": "did", "drop": "dropped",
+    "find": "found", "get": "got",
     "give": "gave", "have": "had", "hold": "held", "lead": "led", "let": "let", "lose": "lost",
     "make": "made", "put": "put", "reset": "reset", "rewrite": "rewrote", "run": "ran",
     "see": "saw", "send": "sent", "set": "set", "shut": "shut", "step": "stepped",
