@@ -423,7 +423,7 @@ let package: Package = Package(
       [
         "Application", "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing",
         "Inspection", "KubeAPI", "Kubectl", "Lessons", "Manifests", "Scenarios", "Screens",
-        "Session", "Story", "StoryPlayback", "TerminalCore", "Troubleshooting",
+        "Session", "SimulationKernel", "Story", "StoryPlayback", "TerminalCore", "Troubleshooting",
       ]),
     module("Tools/Linearizability", ["Basics"]),
 

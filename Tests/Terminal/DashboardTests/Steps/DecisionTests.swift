@@ -47,7 +47,7 @@ import Testing
     let pane = opened(at: "finds no node", &desk)
     expect(
       pane, has: width == 80 ? "✗ needs 30Gi" : "needs 30Gi of memory and disk=ssd", "worker-5",
-      "✗ no disk=ssd", "Gi free")
+      "✗ no disk=ssd", width == 80 ? "finds no node" : "Gi free")
     #expect(!pane.contains("master"))
   }
 
