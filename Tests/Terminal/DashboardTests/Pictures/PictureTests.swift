@@ -236,7 +236,7 @@ struct PictureTests {
     desk.frame()
     #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
     #expect(
-      ["OFF", "X cache web", "marked Ready", "web 5/6"].allSatisfy(desk.text.contains),
+      ["OFF", "X web cache", "marked Ready", "web 5/6"].allSatisfy(desk.text.contains),
       "\(desk.text)")
   }
 }
