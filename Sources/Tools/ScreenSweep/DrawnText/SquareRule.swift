@@ -38,7 +38,8 @@ enum SquareRule {
   /// With a part of each actor's name. The node controller marks the pods of a lost node unready.
   private static let loops: [(label: String, actors: [String])] = [
     ("created", ["replicaset-controller"]), ("scheduled", ["kube-scheduler"]),
-    ("ready", ["kubelet", "system:node:", "node-lifecycle"]), ("endpoint", ["endpointslice-controller"]),
+    ("ready", ["kubelet", "system:node:", "node-lifecycle"]),
+    ("endpoint", ["endpointslice-controller"]),
     ("routed", ["kube-proxy"]),
   ]
 

@@ -15,7 +15,7 @@ import Testing
     ["Why? worker-2", "you cut the power of worker-2", "Undone: worker-2 loses power"],
     ["takes the leader's Lease", "you powered on master-1"], ["reports web rolled out"],
     ["is held", "web 6/8", "□"],
-    ["2 pods of web", "routed    ■■■■■■■■", "10 pods are ready"],
+    ["2 pods of web", "endpoint  ■■■■■■■■", "10 pods are ready"],
   ]
 
   private func steps(in page: String) throws -> [[String]] {

@@ -276,7 +276,7 @@ import Testing
     let screens = lines(after: ["taint node worker-2 maint=true:NoExecute"], \.text)
     #expect(screens.contains { $0.contains(/NOW .*requests to \w+ fail/) })
     #expect(!screens.contains { $0.contains(/(LAST|NEXT) +Users/) })
-    #expect(screens.contains { $0.contains("evicts 2 pods from worker-2") }, "\(screens[1])")
+    #expect(screens.contains { $0.contains("evicted 2 pods from worker-2") }, "\(screens[1])")
   }
 
   @Test func whatTheUserHasDoneIsNotNext() {
