@@ -40,7 +40,6 @@ press B
 see Compare with the current branch
 see drained and lost
 press end up enter
-see drained: The app
-see lost: 50%
+see cache requests | 50% fail
 press page-down
 see Differences
