@@ -56,7 +56,9 @@ package struct FrameChecks {
       first = outline
     }
     if let twice = frame.objectDrawnTwice { faults.append("\(twice) is drawn twice") }
-    if let step { faults += Self.omissions(of: step, in: frame, outline, world) }
+    // In a lower pane, the headings have the place of the change, which only LAST then tells.
+    let hasRowForChange = outline.panes["Controller actions"]?.height != Loop.allCases.count + 1
+    if let step, hasRowForChange { faults += Self.omissions(of: step, in: frame, outline, world) }
     failures += faults.map { "\($0), at: \(step?.caption.text ?? "the start")\n\(screen)" }
   }
 
