@@ -1,9 +1,11 @@
 import Basics
 import Engine
+import Inspection
 import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Screens
 
 /// Stories in which the overview once said what was not so.
 @Suite(.enabled(if: Repository.playsLongTests))
@@ -60,6 +62,19 @@ struct CheckedWordsTests {
       "goto 2m")
     #expect(!console.sentence("NEXT").contains("will stop"), "\(screen(console))")
     #expect(console.sentence("NOW").contains("kube-scheduler is stopped"))
+  }
+
+  @Test func aWaitIsNotCalledOver() {
+    let console = console(.mixed, "fail node/worker-1", "fail node/worker-2", "goto 9m")
+    #expect(screen(console).contains(/StatefulSet +began to wait/), "\(screen(console))")
+    #expect(console.screen(width: 80, height: 24).contains("StatefulSet   began to wait"))
+  }
+
+  @Test func aDaemonSetWantsThePodsOfItsLivingNodes() throws {
+    let console = console(.mixed, "fail node/worker-1 shutdown", "goto 3m")
+    let grid = try #require(console.state[OverviewScreen.self].rows?.board?.grid)
+    let daemons = try #require(grid.workloads.first { $0.reference.kind == .daemonSet })
+    #expect(daemons.columns.map { $0[.deployment] == .asked } == [false, true, true])
   }
 
   @Test func aCutChangesNoRule() {

@@ -28,9 +28,7 @@ struct PodColumns {
     case .deployment: return replicaSets
     case .statefulSet: return [asking(ordinals, for: desired)]
     case .pod, .job: return [asking(pods.map(column), for: pods.count)]
-    case .daemonSet:
-      let byNode = pods.sorted { $0.pod.intendedNode < $1.pod.intendedNode }
-      return [filled(byNode.map(column), to: desired)]
+    case .daemonSet: return [filled(daemons, to: desired)]
     default: return [filled(pods.map(column), to: desired)]
     }
   }
@@ -98,6 +96,20 @@ struct PodColumns {
       count: min(workload.desired - asked, Self.mostMissing))
     groups.append((groups.popLast() ?? []) + rest)
     return groups
+  }
+
+  // MARK: DaemonSets
+
+  /// If it wants fewer pods than it has, the others are those on nodes that are lost.
+  private var daemons: [Column] {
+    let byNode = pods.sorted { $0.pod.intendedNode < $1.pod.intendedNode }
+    let active = byNode.map(\.pod).filter(\.isActive)
+    let unwanted = active.filter { !$0.isReady }.suffix(max(active.count - desired, 0)).map(\.key)
+    return byNode.map { tile, pod in
+      var own = column(tile, pod)
+      if unwanted.contains(pod.key) { own.isReplica = false }
+      return own
+    }
   }
 
   // MARK: StatefulSets

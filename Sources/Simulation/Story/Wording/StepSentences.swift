@@ -79,7 +79,12 @@ extension Step {
   /// What was done, for a row that names the actor. From the longest form to the shortest.
   package var rowForms: [String] {
     let phrases = [phrase(.byWorkload), phrase(.byKind)] + [tersePhrase].compactMap(\.self)
-    return phrases.map { isAttempt ? "tried to " + $0.predicate(\.base) : $0.predicate(\.past) }
+    if isAttempt { return phrases.map { "tried to " + $0.predicate(\.base) } }
+    // "Waited" would say that the wait is over.
+    guard phrases[0].verb != "wait" else {
+      return phrases.map { "began to " + $0.predicate(\.base) } + ["began to wait"]
+    }
+    return phrases.map { $0.predicate(\.past) }
   }
 
   /// The same for a step that is yet to come.

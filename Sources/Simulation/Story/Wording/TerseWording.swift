@@ -21,7 +21,7 @@ extension Step {
     case .removesEndpoint: Phrase("take", some + " out")
     case .swapsEndpoints: Phrase("swap", "endpoints")
     case .findsNoPod: Phrase("list", "no pod")
-    case .picksNode: Phrase("place", some)
+    case .picksNode, .writes(.bind): Phrase("place", some)
     case .startsContainers: Phrase("start", some)
     case .reportsReady: Phrase("see", some + " ready")
     case .reportsNotReady, .countsAsUnready: Phrase("see", some + " unready")

@@ -23,8 +23,9 @@ struct GridCells {
       return put([counted(count, "workload"), ""].fitting(rect.width), canvas.theme[.text])
     }
     for block in plan.blocks {
+      let heading = block.heading.replacing("…", with: canvas.glyphs.ellipsis)
       put(
-        padded(block.heading, block.width),
+        padded(canvas.wholeWords(block.width).text(heading), block.width),
         colour(of: block, block.columns.first, canvas).adding(.bold))
       x += block.width + gap
     }

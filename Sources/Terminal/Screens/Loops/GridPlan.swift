@@ -68,9 +68,7 @@ struct GridPlan {
 
   /// Counts in the headings come before spacing.
   private mutating func fit(_ wanted: [Block], into width: Int) -> Bool {
-    for (form, detail) in [
-      (Form.spaced, 0), (.packed, 0), (.packed, 1), (.packed, 2), (.packed, 3),
-    ] {
+    for (form, detail) in [(Form.spaced, 0), (.packed, 0), (.packed, 1), (.packed, 2)] {
       let sized = wanted.map { block in
         var block = block
         let cells = form == .spaced ? 2 * block.columns.count - 1 : block.columns.count
@@ -100,8 +98,9 @@ struct GridPlan {
   private static func headings(of workload: LoopGrid.Workload) -> [String] {
     let name = workload.reference.key.name.escapingControls
     let count = " \(workload.working)/\(workload.desired)"
-    let short = [9, 6].map { name.count > $0 ? String(name.prefix($0 - 1)) + "." : name }
-    return [workload.reference.kind == .pod ? name : name + count, name] + short
+    let firstWord = name.prefix { $0 != "-" && $0 != "." }
+    let short = firstWord == name ? name : firstWord + "…"
+    return [workload.reference.kind == .pod ? name : name + count, name, short]
   }
 
   private static func blocks(of workload: LoopGrid.Workload) -> [Block] {

@@ -106,7 +106,7 @@ struct LoopWords {
 
   private func notes(of loop: Loop) -> [String] {
     if loop == .endpoints, let idle = board.grid.idleServices.first {
-      return ["the Service \(idle) selects no pod", "\(idle) selects no pod"]
+      return ["the Service \(idle) selects no pod", "\(idle) selects no pod", "finds no pod"]
     }
     let noted = board.grid.workloads.filter { $0.notes[loop] != nil }
     let first = noted.first { loop == .proxy && $0.rulesDiffer } ?? noted.first
