@@ -31,12 +31,7 @@ package struct ProcessDiagnosis {
     let name = world.name(of: process.id)
     if let recorded = suppressor(of: process) { return "\(name): \(recorded.text(in: world))" }
     if let found = misconfiguration(of: process) { return found.long }
-    switch process.state {
-    case .running: return "\(name): running"
-    case .paused: return "\(name): paused"
-    case .starting: return "\(name): being started"
-    case .stopped: return "\(name): stopped"
-    }
+    return "\(name): \(ProcessStatus(of: process, in: world).word)"
   }
 
   /// What is wrong with a process, as a clause: `worker-2 is off`.

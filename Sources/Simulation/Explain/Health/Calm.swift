@@ -10,8 +10,6 @@ struct Calm {
 
   private var world: World { facts.world }
 
-  private static let mostSearchedNodes: Int = 200
-
   /// From the longest form to the shortest.
   var forms: [Statement] {
     guard !observation.isEtcdOnly else {
@@ -22,8 +20,7 @@ struct Calm {
     let verdict =
       unfinished.first ?? Statement("The cluster has all that was asked for.", .nothingMissing)
     let fault = FaultRemark(facts: facts).newest
-    let returned = ReturnedWorker(world: world, observation: observation).statement
-    let remarks = [outsideLeaders, fault, rivalCopies, closedNodes, returned]
+    let remarks = [outsideLeaders, fault, cordons]
     var forms = [[verdict] + readyPods, [verdict]]
     if let remark = remarks.compactMap(\.self).first {
       // Beside a fault, that verdict would read as if the fault did no harm.
@@ -79,31 +76,11 @@ struct Calm {
       .all(roles.map { .not(.leads($0, on: nil)) }))
   }
 
-  private var rivalCopies: Statement? {
-    for role in [Process.Role.controllerManager, .scheduler] {
-      let copies = ClusterAbility(of: world).activeCopies(of: role)
-      guard copies.count > 1, copies.contains(where: { !world.holdsElection(role, on: $0.host) })
-      else { continue }
-      return Statement(
-        "\(copies.count) \(role.longName)s act at once, without an election.",
-        .all(copies.map { .leads(role, on: world.hosts[$0.host].name) }))
-    }
-    return nil
-  }
-
-  /// The nodes that the user has closed to new pods.
-  private var closedNodes: Statement? {
+  private var cordons: Statement? {
     let cordoned = observation.nodes.filter(\.isCordoned).map(\.name)
-    if let first = cordoned.first {
-      let subject = cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are"
-      let claims = cordoned.prefix(Trouble.mostClaimed).map(Claim.cordoned)
-      return Statement(subject + " cordoned.", .all(claims))
-    }
-    for node in observation.nodes.prefix(Self.mostSearchedNodes) {
-      guard let taint = node.ownTaint else { continue }
-      return Statement(
-        "\(node.name) has the taint \(taint.text).", .tainted(node.name, key: taint.key))
-    }
-    return nil
+    guard let first = cordoned.first else { return nil }
+    let subject = cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are"
+    let claims = cordoned.prefix(Trouble.mostClaimed).map(Claim.cordoned)
+    return Statement(subject + " cordoned.", .all(claims))
   }
 }

@@ -13,65 +13,16 @@ struct Meaning {
   private var world: World { facts.world }
 
   var statement: Statement? {
-    if let rivals { return rivals }
     if let survivors = health.survivors { return Statement("Pods keep running.", survivors) }
     guard !observation.isLarge else { return nil }
     switch health.main {
-    case .nodes(let names, .notReady)?:
-      return stuckPod(on: names) ?? pods(onLost: names) ?? overdueStatus(of: names)
-    case .nodes(let names, .unheard)?: return pods(onLost: names)
-    case .controlPlane(.balancerDown)?, .controlPlane(.notThroughBalancer)?: return oldRules
+    case .nodes(let names, .notReady)?, .nodes(let names, .unheard)?: return pods(onLost: names)
     case .workload(let object, .rollingOut)?, .workload(let object, .stalled)?:
       return oldPods(of: object)
-    case .workload(let object, .pods)?: return toleration(ofPodIn: object)
     case .requests(let reach)? where reach.failure == .noEndpoint:
       return straySelector(of: reach.target)
     default: return nil
     }
-  }
-
-  /// No pod is marked ready any more, and no kube-proxy has heard of that.
-  private var oldRules: Statement? {
-    guard observation.pods.readyCount == 0, let reach = health.reach, reach.failure == nil else {
-      return nil
-    }
-    return Statement("kube-proxy's old rules still work.", .requests(reach.target, percent: 100))
-  }
-
-  /// Why a pod on a lost node has not been replaced.
-  private func toleration(ofPodIn workload: ObjectReference) -> Statement? {
-    let waits = ControllerWaits(world)
-    for pod in world.pods(of: workload) where pod.isActive && !pod.isReady {
-      let claim = Claim.exists(pod.reference)
-      switch waits.of("taint-eviction-controller", on: pod.reference)?.reason {
-      case .toleration(let node, let seconds)?:
-        return Statement(
-          "A toleration keeps its pod on \(node) for \(Span.seconds(Int(seconds)).brief).", claim)
-      case .endlessToleration(let node)?:
-        return Statement("A toleration keeps its pod on \(node) for ever.", claim)
-      default: continue
-      }
-    }
-    return nil
-  }
-
-  /// A StatefulSet replaces a pod only once it is gone.
-  private func stuckPod(on nodes: [String]) -> Statement? {
-    let stuck = nodes.flatMap { observation.pods.pods(on: $0) }.first {
-      $0.isTerminating && world.object(.pod, $0.key)?.metadata.controller?.kind == "StatefulSet"
-    }
-    return stuck.map {
-      Statement("\($0.key.name) stays Terminating.", .terminating(ObjectReference(.pod, $0.key)))
-    }
-  }
-
-  /// A renewed Lease does not make a node Ready.
-  private func overdueStatus(of nodes: [String]) -> Statement? {
-    guard nodes.count == 1, let node = observation.nodes.first(where: { $0.name == nodes[0] }),
-      node.readiness == .unknown, health.troubles.count == 1, world.activeFaults.isEmpty,
-      !world.isSilenced(node.host), world.process(.kubelet, on: node.host)?.isRunning == true
-    else { return nil }
-    return Statement("Its kubelet has yet to post a new status.", .running(.kubelet, on: node.name))
   }
 
   private func straySelector(of service: ObjectReference) -> Statement? {
@@ -80,14 +31,6 @@ struct Meaning {
       !world.objects(.pod).contains(where: { selector.isSubset(of: $0.metadata.labels) })
     else { return nil }
     return Statement("No pod has \(selector.text).", .not(.selectsPod(service)))
-  }
-
-  private var rivals: Statement? {
-    let leaders = observation.members.filter { $0.state == .running && $0.role == .leader }
-    guard leaders.count > 1 else { return nil }
-    return Statement(
-      "\(leaders.count == 2 ? "Two" : String(leaders.count)) members think that they lead.",
-      .all(leaders.map { .member($0.name, .leader, term: $0.term) }))
   }
 
   /// A node that is not heard of may go on running its pods.

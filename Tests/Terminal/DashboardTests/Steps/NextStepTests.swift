@@ -104,7 +104,7 @@ import Testing
       steps: ["fail node/worker-2", "90"], now: "ready: worker-2 is off",
       next: "will evict a pod of cache and one of web from worker-2 in 4m18s"),
     Situation(
-      steps: ["fail node/worker-2", "100"], now: "A toleration keeps its pod on worker-2 for 5m",
+      steps: ["fail node/worker-2", "100"], now: "cache has 1 of 2 pods ready: worker-2 is off",
       next: "will evict a pod of cache"),
     Situation(
       steps: ["fail node/master-2 cut", "0"],
