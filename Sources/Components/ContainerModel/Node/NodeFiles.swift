@@ -78,6 +78,13 @@ public struct NodeFiles: Sendable {
     }.map(\.key)
   }
 
+  /// The names of a folder's files and folders, in order.
+  public func names(in folder: String) -> [String] {
+    let paths = [tree, NodeImage.profile.files].flatMap { $0.descendants(of: folder).map(\.key) }
+    let names = paths.compactMap { $0.dropFirst(folder.count).split(separator: "/").first }
+    return Set(names).map(String.init).sorted().filter { exists(Self.resolve($0, in: folder)) }
+  }
+
   /// The manifests in a folder; nil if it is none.
   public func manifests(at folder: String, isRecursive: Bool) -> [String]? {
     guard isDirectory(folder) else { return nil }

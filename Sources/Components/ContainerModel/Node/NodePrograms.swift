@@ -231,6 +231,7 @@ extension PodMachine {
       guard continues, let last = sshd.lastLogin else { return }
       ($0.variables, $0.locals, $0.directory) = (last.variables, last.locals, last.directory)
       ($0.aliases, $0.functions, $0.status) = (last.aliases, last.functions, last.status)
+      $0.lastJob = last.lastJob
     }
     if continues, command.isEmpty { containers[0].sessions.modify(id) { $0.isInteractive = true } }
     return true
@@ -269,10 +270,13 @@ public struct LoginSettings: Sendable {
     return variables.entries.filter { usual[$0.key] == nil && $0.key != "OLDPWD" }
   }
 
+  /// The builtins and the programs that the shell of every machine has.
+  public static let commands: [String] =
+    Shell.builtins + NodeImage.programs + ["bg", "complete", "fg", "history", "jobs"]
+
   /// Whether the shell knows a command of this name.
   public func knows(_ name: String) -> Bool {
-    name.contains("/") || names.contains(name) || Shell.builtins.contains(name)
-      || NodeImage.programs.contains(name) || ["complete", "history"].contains(name)
+    name.contains("/") || names.contains(name) || Self.commands.contains(name)
   }
 }
 

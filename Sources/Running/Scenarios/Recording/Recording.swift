@@ -11,7 +11,7 @@ import Manifests
 /// it, which orders the input among the events of the same tick.
 public struct Recording: Sendable {
   /// Identifies the engine's behaviour. Raise it in any release that changes a digest.
-  public static let engineRevision: Int = 14
+  public static let engineRevision: Int = 15
 
   private let spec: ClusterSpec
   private var commands: CommandTable = CommandTable()

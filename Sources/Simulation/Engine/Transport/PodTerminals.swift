@@ -88,8 +88,9 @@ extension World {
     return id
   }
 
-  /// Whether a shell on a machine waits for its next line.
+  /// Whether a shell on a machine waits for its next line, be it one that `ssh` has led on to.
   package func isAtPrompt(_ id: UInt64) -> Bool {
+    if let inner = terminals[id]?.inner { return isAtPrompt(inner) }
     guard case .login(let host, _)? = terminals[id]?.path else { return false }
     return nodes[host]?.shells?.isAtPrompt(terminal: id) == true
   }
