@@ -18,9 +18,22 @@ public struct TextInput: Hashable, Sendable {
   /// From 0 to the number of characters.
   public private(set) var cursor = 0
   /// Submitted lines, oldest first.
-  public private(set) var history: [String]
+  public var history: [String] {
+    didSet { if history != oldValue { historyIndex = nil } }
+  }
   private var historyIndex: Int?
   private var draft: [Character] = []
+  /// What Ctrl-Y brings back.
+  private var killed: String = ""
+  private var lastKey: LastKey = .other
+
+  /// As in readline, a key may go on with what the one before it did.
+  private enum LastKey: Hashable, Sendable {
+    case kill
+    /// Alt-. has put in the last word of the line that is so many lines back.
+    case lastWord(age: Int, length: Int)
+    case other
+  }
   public static let historyLimit: Int = 500
   public static let lengthLimit: Int = 4096
 
@@ -71,7 +84,16 @@ public struct TextInput: Hashable, Sendable {
     return String(result)
   }
 
+  /// Puts a line of the history in the field, as Up would.
+  public mutating func recall(at index: Int, cursor place: Int) {
+    recall(index - (historyIndex ?? history.count))
+    cursor = min(place, characters.count)
+  }
+
+  /// The keys are those of readline.
   public mutating func handle(_ key: Key) -> Outcome {
+    let before = lastKey
+    lastKey = .other
     switch key {
     case .enter: return submit()
     case .escape, .ctrl("c"): return .cancelled
@@ -86,10 +108,14 @@ public struct TextInput: Hashable, Sendable {
     case .special(.right, .ctrl), .special(.right, .alt), .alt("f"): cursor = wordEnd
     case .backspace, .ctrl("h"): remove(max(cursor - 1, 0)..<cursor)
     case .delete, .ctrl("d"): remove(cursor..<min(cursor + 1, characters.count))
-    case .ctrl("w"), .special(.backspace, .alt): remove(wordStart..<cursor)
-    case .alt("d"): remove(cursor..<wordEnd)
-    case .ctrl("u"): remove(0..<cursor)
-    case .ctrl("k"): remove(cursor..<characters.count)
+    case .ctrl("w"): kill(start(ofWordOf: { $0 != " " })..<cursor, after: before)
+    case .special(.backspace, .alt): kill(wordStart..<cursor, after: before)
+    case .alt("d"): kill(cursor..<wordEnd, after: before)
+    case .ctrl("u"): kill(0..<cursor, after: before)
+    case .ctrl("k"): kill(cursor..<characters.count, after: before)
+    case .ctrl("y"): insert(killed)
+    case .ctrl("t"): transpose()
+    case .alt("."), .alt("_"): insertLastWord(after: before)
     case .up, .ctrl("p"): recall(-1)
     case .down, .ctrl("n"): recall(1)
     default: return .ignored
@@ -112,18 +138,51 @@ public struct TextInput: Hashable, Sendable {
     cursor = range.lowerBound
   }
 
-  private var wordStart: Int {
-    var index = cursor
-    while index > 0, characters[index - 1] == " " { index -= 1 }
-    while index > 0, characters[index - 1] != " " { index -= 1 }
-    return index
+  private mutating func kill(_ range: Range<Int>, after before: LastKey) {
+    guard !range.isEmpty else { return }
+    let earlier = before == .kill ? killed : ""
+    let text = String(characters[range])
+    killed = range.lowerBound < cursor ? text + earlier : earlier + text
+    remove(range)
+    lastKey = .kill
+  }
+
+  /// Drags the character before the cursor forward. At the end of the line, it swaps the last two.
+  private mutating func transpose() {
+    guard cursor > 0, characters.count > 1 else { return }
+    let second = min(cursor, characters.count - 1)
+    characters.swapAt(second - 1, second)
+    cursor = second + 1
+  }
+
+  private mutating func insertLastWord(after before: LastKey) {
+    var (age, length) = (1, 0)
+    if case .lastWord(let earlier, let inserted) = before {
+      (age, length) = (earlier + 1, inserted)
+    }
+    let word = Self.lastWord(of: history.dropLast(age - 1).last ?? "")
+    replace(last: length, with: word)
+    lastKey = .lastWord(age: age, length: word.count)
+  }
+
+  /// As it was typed, with its quotes.
+  public static func lastWord(of line: String) -> String {
+    let word = /(?:'[^']*'|"[^"]*"|\\.|\S)+/
+    return line.matches(of: word).last.map { String($0.output) } ?? ""
+  }
+
+  private static func isInWord(_ character: Character) -> Bool {
+    character.isLetter || character.isNumber
+  }
+
+  private var wordStart: Int { start(ofWordOf: Self.isInWord) }
+
+  private func start(ofWordOf isInWord: (Character) -> Bool) -> Int {
+    characters[..<cursor].reversed().drop { !isInWord($0) }.drop(while: isInWord).count
   }
 
   private var wordEnd: Int {
-    var index = cursor
-    while index < characters.count, characters[index] == " " { index += 1 }
-    while index < characters.count, characters[index] != " " { index += 1 }
-    return index
+    characters[cursor...].drop { !Self.isInWord($0) }.drop(while: Self.isInWord).startIndex
   }
 
   /// Steps through the history. Stepping past the newest entry restores the line that was being
