@@ -32,6 +32,8 @@ package final class ScreenContext {
   /// The step of the guided pace that is lit, and the first one that has not been shown yet.
   package var step: Step?
   package var firstUnshownStep: TraceID?
+  /// What the last command in a task's terminal did. It stays lit while no other step is.
+  package var keptStep: Step?
   /// The pass that the user has just run.
   @Shared package var pass: OpenedPass? = nil
   /// How far the lit step's message, or the hop's, has travelled, in thousandths.

@@ -35,7 +35,7 @@ struct MachineRows: Sendable {
     }
     self.picture = picture
     wiring = context.cluster.wiring(context.observation)
-    lit = context.step.map { step in
+    lit = (context.step ?? context.keptStep).map { step in
       last?.lit.flatMap { $0.step == step.id ? $0 : nil } ?? (
         step.id, context.cluster.path(of: step)
       )

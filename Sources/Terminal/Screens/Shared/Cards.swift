@@ -104,6 +104,7 @@ extension Wait.Kind {
 extension ScreenContext {
   /// Whether this process acts in the current step.
   func isActing(_ role: Process.Role, on host: String) -> Bool {
+    let step = step ?? keptStep
     guard let hop else { return step?.role == role && step?.isActing(on: host) == true }
     return hop.actors.contains {
       cluster.processes[$0].role == role && cluster.hosts[cluster.processes[$0].host].name == host
@@ -112,7 +113,7 @@ extension ScreenContext {
 
   /// Whether the current step is about this object.
   func isActedOn(_ kind: ResourceKind, _ key: ObjectKey) -> Bool {
-    (hop?.subjects ?? step?.subjects)?.contains(ObjectReference(kind, key)) ?? false
+    (hop?.subjects ?? (step ?? keptStep)?.subjects)?.contains(ObjectReference(kind, key)) ?? false
   }
 
   /// Rounded up: `1.2s`, `28s`, `4m10s`.
