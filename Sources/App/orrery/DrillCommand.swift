@@ -10,7 +10,7 @@ struct DrillCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "drill", abstract: "Find out why a cluster is broken, and repair it.",
     discussion: """
-      Type : and a kubectl command to investigate. Ctrl-G gives a hint, and Ctrl-X gives up.
+      Type kubectl commands to investigate. Ctrl-G gives a hint, and Ctrl-X gives up.
 
       Exit code of --check: 0 if the drill is broken at first, stays broken and is cured by its \
       model repair, 1 if not, 2 on bad input, 3 if an invariant breaks.

@@ -70,7 +70,7 @@ struct LessonCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "lesson", abstract: "Play a lesson, check it, or print its handout.",
     discussion: """
-      PgDn goes forward, PgUp goes back, a to d choose a prediction, and Ctrl-R resets the scene. \
+      PgDn goes forward, PgUp goes back, a to d choose a prediction, and :reset starts the scene again. \
       In a task, Ctrl-G gives a hint and Ctrl-X plays the solution.
 
       Exit code of --check: 0 if every checkpoint holds, 1 if one fails, 2 on bad input, 3 if \

@@ -96,7 +96,11 @@ extension ClusterSession {
       history.add(turningPoints: turningPoints)
       followGuide()
     case .enter(let lines, let mayStart): enter(lines, mayStartAtOnce: mayStart)
-    case .listInShell(let choices): shells.list(choices)
+    case .runInTerminal(let line, let lastExitCode):
+      commands.note(line: line)
+      start(inTerminal: line, after: lastExitCode)
+    case .listNames(let prefix, let machine, let folder):
+      emit(.listedNames(names(beginning: prefix, on: machine, in: folder)))
     case .run(let line), .runUnlessMisspelt(let line, _):
       commands.note(line: line)
       start(line)
@@ -130,7 +134,7 @@ extension SessionCommand {
   /// Whether it touches neither the cluster nor the story.
   fileprivate var isOnlyBookkeeping: Bool {
     switch self {
-    case .noteMoment, .enter, .listInShell: true
+    case .noteMoment, .enter, .listNames: true
     default: false
     }
   }
@@ -150,7 +154,7 @@ extension SessionCommand {
       case .apply(let input, _): input.actionName
       case .applyAll(_, let name): name
       case .makeMove(let move, _): "your move, " + (move.requestLine ?? move.label)
-      case .run(let line), .restore(let line, _): line
+      case .run(let line), .runInTerminal(let line, _), .restore(let line, _): line
       case .doScenarioStep: session.guide.map { "step \($0.next + 1) of the scenario" }
       default: nil
       }

@@ -10,7 +10,7 @@ extension ClusterSession {
   package var status: SessionStatus {
     SessionStatus(
       clock: clockStatus, opening: openingStatus, story: storyStatus, history: historyStatus,
-      commands: commandsStatus, shell: podShell.map { ShellStatus($0, at: timeline.now) },
+      commands: commandsStatus, shell: podShell.map(status(of:)),
       activity: activityStatus, progress: lessonProgress, clients: gateway == nil ? nil : clients)
   }
 
@@ -60,9 +60,20 @@ extension ClusterSession {
     status.queue.hasOpenDocument = jobs.hasOpenDocument
     status.queue.hasLineReady = jobs.hasLineReady
     status.namespace = defaultNamespace
+    let login = timeline.loginSettings
+    status.folder = login.directory
+    status.ownCommands = login.names
     status.download = download
     status.hasUnfinishedWork = hasUnfinishedWork
     return status
+  }
+
+  private func status(of shell: PodShell) -> ShellStatus {
+    let machine: ShellStatus.Place = shell.isOnWorkstation ? .workstation : .node(shell.pod)
+    return ShellStatus(
+      shell.isOnNode ? machine : .pod(shell.pod),
+      isDownloading && shell.ending == nil ? .busy : shell.phase(in: timeline),
+      scrollback: shell.scrollback)
   }
 
   private var activityStatus: ActivityStatus {
@@ -118,17 +129,5 @@ extension CommandState.Progress {
     } else {
       self = run.isRewound ? .rewound : .running
     }
-  }
-}
-
-extension ShellStatus {
-  fileprivate init(_ shell: PodShell, at now: Tick) {
-    let machine: Place = shell.isOnWorkstation ? .workstation : .node(shell.pod)
-    self.init(
-      shell.container.map { .pod(shell.pod, container: $0) } ?? machine,
-      scrollback: shell.scrollback, output: shell.output)
-    isConnecting = shell.opening != nil
-    isEchoing = shell.isEchoing(at: now)
-    ending = shell.ending.map { Ending(text: $0.text, isFailure: $0.isFailure) }
   }
 }

@@ -34,7 +34,7 @@ package enum SessionEvent: Sendable {
   /// A lesson has taken the place of the user's own cluster.
   case setClusterAside
   case sceneFinished
-  /// The learner has typed a finding outside a shell.
+  /// The learner has typed a finding.
   case replied(FindingReply)
   case reachedBeat
   /// The user has made a change that the scene did not plan.
@@ -62,6 +62,8 @@ package enum SessionEvent: Sendable {
   case needsConfirmation(Question)
   case compared(BranchComparison, at: Tick, ComparisonNotes)
   case listedFiles([String])
+  /// That of a folder ends in a slash.
+  case listedNames([String])
 
   package static let bootingNotice: String = "the cluster is still booting"
 }

@@ -93,7 +93,7 @@ public struct App: Sendable {
   public mutating func advance(now: UInt64, hasTime: () -> Bool) -> Bool {
     state.beginTurn(at: now)
     if state.hasScreen { startQueuedLine() }
-    for key in state.takeHeldKeys() { handle(key) }
+    while state.hasHeldInputReady { updateState { $0.takeHeldInput() } }
     session.set(.watchedServices(state.watchedServices))
     let shell = state.geometry.shell
     if !shell.isEmpty { session.set(.shellSize(columns: shell.width, rows: shell.height)) }

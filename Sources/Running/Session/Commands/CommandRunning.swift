@@ -18,7 +18,10 @@ extension ClusterSession {
     } catch {
       return emit(.commandRefused(line: line, reason: error.message))
     }
-    let command = TypedCommand(line, timeline.loginSettings)
+    start(TypedCommand(line, timeline.loginSettings), typedAs: line, isConfirmed: isConfirmed)
+  }
+
+  mutating func start(_ command: TypedCommand, typedAs line: String, isConfirmed: Bool = false) {
     if let problem = command.line.problem {
       return emit(.commandRefused(line: line, reason: "syntax error: " + problem))
     }

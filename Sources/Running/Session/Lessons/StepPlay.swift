@@ -9,8 +9,6 @@ extension ClusterSession {
   /// The clock stops for a learner who has gone away, and runs again with their next command.
   private static let longestIdleTime: TimeSpan = .minutes(10)
   private static let longestSkippedCommand: TimeSpan = .minutes(2)
-  /// Ctrl-U.
-  private static let erasesLine: UInt8 = 0x15
 
   var isOnSteps: Bool { lesson?.isSolving == true && lesson?.progress != nil }
 
@@ -40,12 +38,7 @@ extension ClusterSession {
   mutating func answer(finding: String) {
     var reply = FindingReply.notAsked
     noting { reply = $0.answer(finding, on: $1) }
-    guard podShell?.ending == nil, podShell?.isAtPrompt(in: timeline) == true else {
-      return hasScreen ? emit(.replied(reply)) : say(reply.text)
-    }
-    // The node's shell has the line, and must not run it.
-    shells.list([reply.text])
-    _ = shells.type([Self.erasesLine])
+    if hasScreen { emit(.replied(reply)) } else { say(reply.text) }
   }
 
   /// Goes to the end of a command that waits, or else to the moment at which the step will be done.

@@ -43,6 +43,7 @@ extension ClusterSession {
     if seek == nil { Playhead.rest(in: &self) }
     followWorkstation()
     judgeTask(after: elapsed, hasTime)
+    if hasChangedSolvedTask { letLastChangeAct() }
     if isPreparingBeats { prepareBeats(while: hasTime) }
     if shownLesson == nil { awaitWork() }
     followDrill(now: now)
@@ -89,7 +90,7 @@ extension ClusterSession {
     guard setup != nil, appliedAt != nil, !timeline.isInPast else { return }
     switch request {
     case .lesson, .drill, .changeTopology, .doScenarioStep: finishSetup()
-    case .apply, .run, .restore:
+    case .apply, .run, .runInTerminal, .restore:
       if setup?.hasApplied == false {
         Playhead.run(by: .milliseconds(1), in: &self) { $0.setup?.hasApplied != false }
       }

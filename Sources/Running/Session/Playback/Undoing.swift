@@ -61,7 +61,7 @@ extension ClusterSession {
       return say("Undone: \(action.name)")
     }
     guard canUndo else {
-      return say("This scene has been played. Ctrl-R starts it again", .warn)
+      return say("This scene has been played. :reset starts it again", .warn)
     }
     goBack(to: UndoTarget(before: action))
     opening.offerUndoneSteps(of: timeline)

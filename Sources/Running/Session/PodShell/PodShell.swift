@@ -17,6 +17,11 @@ package struct PodShell: Sendable {
     var exitCode: Int32 = 255
     /// The command did not end by itself.
     var isDropped: Bool = true
+
+    fileprivate var summary: ShellStatus.Ending {
+      guard !isDropped else { return .dropped(reason: text) }
+      return isLogout ? .logout(code: exitCode) : .exit(code: exitCode)
+    }
   }
 
   /// The name of the pod, or of the node.
@@ -30,7 +35,6 @@ package struct PodShell: Sendable {
   /// Standard input ends after what is waiting.
   var endsInput: Bool = false
   package private(set) var scrollback: Scrollback = Scrollback()
-  private(set) var output: LastOutput = LastOutput()
   package private(set) var ending: Ending?
   /// The request's ID, until it is answered.
   package private(set) var opening: UInt64?
@@ -42,6 +46,7 @@ package struct PodShell: Sendable {
   private var notes: [FileNote] = []
   private var continuity: Continuity = Continuity()
   private var cursor: Int = 0
+  private var isBusy: Bool = false
   /// Whether its last line follows the clock if it does not end soon.
   package private(set) var mayWaitForCluster: Bool = false
   private var queue: ArraySlice<UInt8> = []
@@ -138,12 +143,14 @@ package struct PodShell: Sendable {
     mayWaitForCluster = SSHRun.mayWait(scrollback.currentLine + typed)
   }
 
-  /// Whether the scrollback may lack the echo of a key.
-  func isEchoing(at now: Tick) -> Bool {
-    ending == nil && draft == nil && (!queue.isEmpty || now < sentAt + Self.settleTime)
+  func phase(in timeline: Timeline) -> ShellStatus.Phase {
+    if let ending { return .ended(ending.summary) }
+    guard opening == nil else { return .connecting }
+    let isEchoing = !queue.isEmpty || timeline.now < sentAt + Self.settleTime
+    guard !isEchoing, draft == nil else { return .busy }
+    if isAtPrompt(in: timeline) { return .atPrompt }
+    return isBusy || isWaiting(at: timeline.now) ? .busy : .reading
   }
-
-  mutating func list(_ choices: [String]) { scrollback.interject(choices.joined(separator: " ")) }
 
   var hasRoom: Bool { queue.count < Self.pieceLimit }
 
@@ -183,10 +190,8 @@ package struct PodShell: Sendable {
     cursor = update.cursor
     draft = update.end == nil ? update.draft : nil
     rawOutput? += update.chunks
-    for chunk in update.chunks where rawOutput == nil {
-      scrollback.write(chunk.bytes)
-      output.follow(scrollback)
-    }
+    for chunk in update.chunks where rawOutput == nil { scrollback.write(chunk.bytes) }
+    isBusy = update.isBusy
     if update.isBusy || !update.chunks.isEmpty || !queue.isEmpty {
       quietAt = access.timeline.now + Self.settleTime
     }

@@ -21,6 +21,7 @@ extension ClusterSession {
   }
 
   mutating func typeInShell(_ bytes: [UInt8]) {
+    if bytes.endsLine, podShell?.isAtPrompt(in: timeline) == true { letLastChangeAct() }
     if let line = podShell?.command(endedBy: bytes) { commands.note(line: line) }
     if podShell?.isOnWorkstation == true, shells.endIfRewound(timeline) == true,
       bytes.contains(13) || bytes.contains(10)
@@ -63,7 +64,6 @@ extension ClusterSession {
       shells.pump(&playhead)
       if sendResponses() || !hasTime() { break }
     }
-    if hasScreen { shells.closeAfterLogout() }
   }
 
   private mutating func announceStandingShell() {

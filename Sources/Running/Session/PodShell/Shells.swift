@@ -35,8 +35,6 @@ struct Shells: Sendable {
     own = nil
   }
 
-  mutating func closeAfterLogout() { if own?.ending?.isLogout == true { own = nil } }
-
   @discardableResult
   mutating func endIfRewound(_ timeline: Timeline) -> Bool? { own?.endIfRewound(timeline) }
 
@@ -50,8 +48,6 @@ struct Shells: Sendable {
   mutating func resize(columns: Int, rows: Int) {
     own?.size = .resize(columns: columns, rows: rows)
   }
-
-  mutating func list(_ choices: [String]) { own?.list(choices) }
 
   mutating func finishEdit(_ text: String?, on access: inout some CommandAccess) {
     assert(own?.draft != nil, "no program waits for the editor")

@@ -4,7 +4,7 @@ import Etcdctl
 import KubeAPI
 import Kubectl
 
-/// A line that was typed at `:`, and how the workstation runs it.
+/// A line that was typed at `:` or in the terminal, and how the workstation runs it.
 ///
 /// A single kubectl or etcdctl command needs no shell. It runs directly, so that its requests are
 /// recorded one by one and can be traced.
@@ -21,6 +21,8 @@ struct TypedCommand {
   let text: String
   let line: ShellLine
   private(set) var route: Route = .shell
+  /// In the terminal, the shell's own words come first, and any program may read the keyboard.
+  let isInTerminal: Bool
   private let isBare: Bool
 
   private static let filters: Set<String> = [
@@ -28,9 +30,10 @@ struct TypedCommand {
     "tr", "uniq", "wc",
   ]
 
-  init(_ typed: String, _ settings: LoginSettings) {
+  init(_ typed: String, _ settings: LoginSettings, isInTerminal: Bool = false) {
+    self.isInTerminal = isInTerminal
     let bare = typed.drop(while: \.isWhitespace).trimmingPrefix("$ ").drop(while: \.isWhitespace)
-    isBare = Self.isBareVerb(String(bare), settings)
+    isBare = Self.isBareVerb(String(bare), settings, isInTerminal: isInTerminal)
     text = (isBare ? "kubectl " : "") + bare
     line = ShellLine(text)
     guard let call = line.calls.first else { return }
@@ -65,8 +68,10 @@ struct TypedCommand {
     }
   }
 
-  /// `get pods` means `kubectl get pods`, and so does any word that the shell does not know.
-  private static func isBareVerb(_ text: String, _ settings: LoginSettings) -> Bool {
+  /// `get pods` means `kubectl get pods`. At `:`, so does any word that the shell does not know.
+  private static func isBareVerb(_ text: String, _ settings: LoginSettings, isInTerminal: Bool)
+    -> Bool
+  {
     let words = text.split(whereSeparator: \.isWhitespace).map(String.init)
     guard let first = words.first, first.allSatisfy({ $0.isLetter || $0 == "-" }),
       !settings.names.contains(first), !EtcdctlInvocation.programs.contains(first),
@@ -75,8 +80,12 @@ struct TypedCommand {
     return switch first {
     case "cp": false
     case "diff": words.contains { $0.hasPrefix("-f") || $0.hasPrefix("--filename") }
+    case "set" where isInTerminal && words.count == 1: false
+    case "top" where isInTerminal: words.dropFirst().first?.first?.isLetter == true
+    case "exec" where isInTerminal: words.contains("--")
+    case "wait" where isInTerminal: words.contains { $0.hasPrefix("--for") }
     case "set": words.count == 1 || !"-+".contains(words[1].prefix(1))
-    default: KubectlInvocation.verbs.contains(first) || !settings.knows(first)
+    default: KubectlInvocation.verbs.contains(first) || !isInTerminal && !settings.knows(first)
     }
   }
 
@@ -120,6 +129,13 @@ struct TypedCommand {
   private static func readsCluster(_ words: [String]) -> Bool {
     if words.first == "etcdctl" { return EtcdctlInvocation(words).isReading }
     return KubectlInvocation.names.contains(words.first ?? "") && KubectlInvocation.onlyReads(words)
+  }
+
+  /// Whether it gets a terminal. One that only looks, or waits for the cluster, needs none, and so can
+  /// read the past or follow the clock.
+  var needsKeyboard: Bool {
+    if case .terminal = route { return true }
+    return isInTerminal && !isReading && !isEndless && !SSHRun.mayWait(text)
   }
 
   /// Whether it runs until it is interrupted.

@@ -37,12 +37,12 @@ extension ClusterSession {
   mutating func start(onWorkstation typed: TypedCommand) {
     var ssh = SSHCommand(host: NodeLogin.workstation, command: typed.text)
     shareFiles(with: &ssh, naming: typed.line.names)
-    if case .terminal = typed.route {
+    // A background job gets a moment to print its first lines, or its refusal.
+    if typed.text.hasSuffix(" &") { ssh.command += " sleep 0.2" }
+    guard !typed.needsKeyboard else {
       if ["bash", "sh"].contains(typed.text) { ssh.command = "" }
       return openPane(ssh, line: typed.text)
     }
-    // A background job gets a moment to print its first lines, or its refusal.
-    if typed.text.hasSuffix(" &") { ssh.command += " sleep 0.2" }
     // Without the user's machine, a file that is written in the past would be lost.
     ssh.isReading = typed.isReading && (user != nil || !typed.line.isRedirected)
     launch(CommandRun(typed, ssh, hasEditor: hasScreen, at: timeline.now))
@@ -75,7 +75,7 @@ extension ClusterSession {
 
   private mutating func tell(_ notes: [FileNote]) {
     guard !notes.isEmpty else { return }
-    if podShell?.isOnWorkstation == true, podShell?.ending == nil {
+    if podShell?.isOnWorkstation == true, podShell?.ending == nil || hasScreen {
       shells.show(notes, on: &playhead)
     } else {
       say(
@@ -97,8 +97,9 @@ extension ClusterSession {
       commands.conclude(with: notes)
       return emit(.commandUpdated)
     }
+    let hasLineEnded = podShell?.isOnWorkstation == true && podShell?.ending != nil
     guard podShell?.isOnWorkstation != true || podShell?.isAtPrompt(in: timeline) == true,
-      files.isSaveDue(at: clock.realNow)
+      hasLineEnded || files.isSaveDue(at: clock.realNow)
     else { return }
     saveWrites()
   }

@@ -77,10 +77,16 @@ package enum SessionCommand: Sendable {
   case cancelEdit(problem: String)
   case listFiles(prefix: String)
 
+  // The terminal
+  /// Runs a line on the workstation as bash would, with the keyboard as its input.
+  ///
+  /// - Parameter lastExitCode: what `$?` stands for.
+  case runInTerminal(String, lastExitCode: Int32)
+  /// Asks for the event `listedNames`: all paths that begin with a word, as seen from a machine's folder.
+  case listNames(prefix: String, machine: String, folder: String)
+
   // The shell in a pod or on a node
   case typeInShell([UInt8])
-  /// Lists completions above its prompt.
-  case listInShell([String])
   case closeShell
   /// The text that the editor saved; nil if it failed.
   case finishNodeEdit(String?)

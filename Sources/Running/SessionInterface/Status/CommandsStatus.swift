@@ -19,6 +19,9 @@ package struct CommandsStatus: Sendable, Equatable {
   package var queue: Queue = Queue()
   /// That of the commands which do not name one.
   package var namespace: String = ""
+  /// The workstation's current folder, and the aliases and functions that the user has made there.
+  package var folder: String = ""
+  package var ownCommands: [String] = []
   package var download: DownloadProgress?
   /// Whether something that has been typed, here or in a shell, may yet change the cluster.
   package var hasUnfinishedWork: Bool = false

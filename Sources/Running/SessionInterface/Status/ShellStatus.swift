@@ -1,46 +1,53 @@
-/// The terminal that the user has open in a pod or on a machine. It is a part of `SessionStatus`.
+/// The shell that the user has open in a pod or on a machine. It is a part of `SessionStatus`.
 ///
-/// It is there from the event `shellOpened` until the command `closeShell`, or a logout.
+/// It is there from the event `shellOpened` until the command `closeShell`.
 package struct ShellStatus: Sendable, Equatable {
   package enum Place: Sendable, Equatable {
-    case pod(String, container: String)
+    case pod(String)
     case node(String)
     case workstation
   }
 
-  package struct Ending: Sendable, Equatable {
-    package let text: String
-    package let isFailure: Bool
+  package enum Phase: Sendable, Equatable {
+    case connecting
+    /// A machine's shell waits for its next line.
+    case atPrompt
+    /// A program waits for input. So does a pod's shell at its prompt.
+    case reading
+    case busy
+    case ended(Ending)
+  }
 
-    package init(text: String, isFailure: Bool) {
-      self.text = text
-      self.isFailure = isFailure
-    }
+  package enum Ending: Sendable, Equatable {
+    /// The user has left a shell, so that nothing remains to be read.
+    case logout(code: Int32)
+    case exit(code: Int32)
+    /// It did not end by itself.
+    case dropped(reason: String)
   }
 
   package let place: Place
+  package let phase: Phase
   package let scrollback: Scrollback
-  private let output: LastOutput
-  package var isConnecting: Bool = false
-  /// Whether the scrollback may lack the echo of a key.
-  package var isEchoing: Bool = false
-  package var ending: Ending?
 
-  package init(_ place: Place, scrollback: Scrollback, output: LastOutput) {
+  package init(_ place: Place, _ phase: Phase, scrollback: Scrollback) {
     self.place = place
+    self.phase = phase
     self.scrollback = scrollback
-    self.output = output
   }
 
   /// Whether it is on a node or the workstation.
   package var isOnMachine: Bool { if case .pod = place { false } else { true } }
 
-  /// The unwrapped lines of the last command that printed anything.
-  package var lastOutput: [String] { output.lines(in: scrollback) }
+  package var ending: Ending? { if case .ended(let ending) = phase { ending } else { nil } }
+}
 
-  /// What has been typed before the cursor at a machine's prompt; nil anywhere else.
-  package var typedLine: String? {
-    guard isOnMachine, ending == nil else { return nil }
-    return scrollback.head.wholeMatch(of: /root@\S+# (.*)/).map { String($0.1) }
+extension ShellStatus.Ending {
+  /// What `ssh` exits with.
+  package var exitCode: Int32 {
+    switch self {
+    case .logout(let code), .exit(let code): code
+    case .dropped: 255
+    }
   }
 }

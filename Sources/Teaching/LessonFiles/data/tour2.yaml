@@ -184,7 +184,7 @@ scenes:
       the [[label]] disk=ssd. No kubelet starts it until somebody chooses. For now, that is you.
     task: Choose a node for db with the arrow keys, and press Enter.
     hints:
-      - Each worker's box shows its label. If db is on the wrong one, Ctrl-R starts again.
+      - Each worker's box shows its label. If db is on the wrong one, type :reset to start again.
     solution:
       - move: worker-2
     run:

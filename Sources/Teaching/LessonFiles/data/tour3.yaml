@@ -140,7 +140,7 @@ scenes:
       program, it loses its memory when it crashes. Will it still know about web afterwards?
     task: Crash it with `:kill process/master-1/kube-apiserver`.
     hints:
-      - Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
+      - Type the command, or click it. If an earlier try is in the way, type :reset to start again.
     solution:
       - kill: process/master-1/kube-apiserver
     run:
@@ -244,7 +244,7 @@ scenes:
       one's lower edge says why. The pod waits until something changes.
     task: Give a worker that label, with `:kubectl label node worker-2 gpu=yes`.
     hints:
-      - Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
+      - Type the command, or click it. If an earlier try is in the way, type :reset to start again.
     solution:
       - kubectl: label node worker-2 gpu=yes
     run:
@@ -282,7 +282,7 @@ scenes:
       number of like pods, or [[replicas]]. The object for that is a [[Deployment]].
     task: Type `:kubectl create deployment web --image=nginx --replicas=4`.
     hints:
-      - &type Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
+      - &type Type the command, or click it. If an earlier try is in the way, type :reset to start again.
     solution:
       - kubectl: create deployment web --image=nginx --replicas=4
     run:
@@ -785,7 +785,7 @@ scenes:
       Make the mistake with `:kubectl delete deployment web`. Then undo it with
       `:etcdutl snapshot restore tour.db --bump-revision 1000000000 --mark-compacted`.
     hints:
-      - Click each command, and press Enter. If you deleted web before you saved, Ctrl-R starts again.
+      - Click each command, and press Enter. If you deleted web before you saved, type :reset to start again.
     notes: Outside a class, tour.db is a real file in the folder that Orrery was started in.
     solution:
       - etcdctl: snapshot save tour.db

@@ -398,7 +398,7 @@ public struct DashboardLoop {
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   func keyTimeout(at now: UInt64, isFramePutOff: Bool) -> Int {
-    if session.needsFullSpeed { return 0 }
+    if session.needsFullSpeed || state.hasHeldInputReady { return 0 }
     if session.isLookingAhead || session.isPreparingBeats { return 0 }
     if let interval = session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.

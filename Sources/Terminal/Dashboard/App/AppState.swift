@@ -148,7 +148,7 @@ public struct AppState: Sendable {
   package var timeline: WorldTimeline { _read { yield viewAddress.pointee.timeline } }
 
   /// Whether the dashboard or the session has work to do without a key.
-  package var isBusy: Bool { status.clock.isBusy || hasLineReady || !modes.shell.heldKeys.isEmpty }
+  package var isBusy: Bool { status.clock.isBusy || hasLineReady || hasHeldInputReady }
 
   var prompt: TextInput? {
     get { modes.prompt.input }

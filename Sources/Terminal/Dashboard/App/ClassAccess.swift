@@ -43,8 +43,7 @@ extension AppState {
       $0.scene.task != nil && !$0.solved.contains($0.index) && !$0.showsSolution
         && $0.hasActed(on: timeline)
     }
-    return isSolving == true || isOnCall || isInTerminal && typedText?.isEmpty == false
-      || isInShell && status.shell?.typedLine?.isEmpty == false
+    return isSolving == true || isOnCall || isInTerminal && typedText != nil
   }
 
   /// What the learner is to do, for the side of the editor.
@@ -58,7 +57,7 @@ extension AppState {
   package var printedLines: [String] {
     ((overlays.lastSheet?.sheet.lines ?? []) + commandLog.entries.suffix(6).flatMap(\.lines)).map {
       $0.runs.map(\.text).joined()
-    } + (status.shell?.scrollback.lines(after: 0) ?? [])
+    } + modes.terminal.session.transcript.lines.map { $0.prompt + $0.text }
   }
 
   /// Every word that `:` takes as a command of the dashboard's own.

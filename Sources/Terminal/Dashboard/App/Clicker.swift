@@ -5,10 +5,9 @@ extension AppState {
   mutating func clearWayForClicker() {
     if overlays.last is QuestionBox { send(.cancelScript) }
     if let menu = overlays.last as? Menu { act(menu.close) }
-    if status.isShellOpen { send(.closeShell) }
+    if !hasTerminal { closeTerminal() }
     overlays = []
     prompt = nil
     modes.typingGuard = TypingGuard()
-    modes.shell.isFocused = false
   }
 }

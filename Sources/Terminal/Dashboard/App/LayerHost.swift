@@ -66,13 +66,16 @@ extension AppState {
     for action in actions {
       switch action {
       case .say(let text, let role): say(text, role)
+      case .send(.cancelScript):
+        modes.terminal.session.dropHeld()
+        send(.cancelScript)
       case .send(let command): send(command)
       case .effect(let effect): effects.append(effect)
       case .apply(let intent): apply(intent)
       case .press(let key): take(key)
-      case .ask(let text) where hasTerminal && status.shell == nil:
-        ask(.command)
-        take(.paste(text))
+      case .ask(let text) where hasTerminal:
+        overlays = []
+        modes.terminal.focus(typing: text)
       case .ask(let text):
         ask(.command)
         withMode(\.prompt) { $0.type(.paste(text), in: $1) }
@@ -103,7 +106,8 @@ extension AppState {
       case .slowMotion(let subject, let isKept): openSlowMotion(subject, keeping: isKept)
       case .selectNode(let name): selectNode(name)
       case .readRows: readRows()
-      case .completeInShell: if !completeInShell() { send(.typeInShell(Array("\t".utf8))) }
+      case .remember(let line): remember([line])
+      case .closeTerminal: closeTerminal()
       case .passOn: break
       }
     }
@@ -145,9 +149,9 @@ extension AppState {
   }
 
   package mutating func guardTyping(because cause: TypingGuard.Cause) {
-    guard hasScreen, !isInShell, !isInTerminal else { return }
+    guard hasScreen, !isInTerminal else { return }
     modes.typingGuard = TypingGuard(cause: cause)
-    modes.shell.typedAhead = ""
+    modes.terminal.typedAhead = ""
   }
 
   /// If one of these keys would have opened a line, the keys that follow are meant as its text.
@@ -176,8 +180,11 @@ extension AppState {
       ?? whole
   }
 
-  /// What stands on the bottom line while that is open, or has been typed into a task's terminal.
-  package var typedText: String? { prompt?.text ?? modes.terminal.line.input?.text }
+  /// What stands on the bottom line while that is open, or has been typed into the terminal.
+  package var typedText: String? {
+    let typed = modes.terminal.session.typedText
+    return prompt?.text ?? (typed.isEmpty ? nil : typed)
+  }
   /// Whether a lesson shows an answer for a moment, so that frames must follow each other.
   package var hasFreshAnswer: Bool { modes.lesson.hasFreshAnswer }
 
@@ -197,17 +204,12 @@ extension AppState {
   var isShellOpening: Bool {
     status.commands.foreground.map { !$0.isFinished && $0.traits.contains(.opensTerminal) } ?? false
   }
-  var isInShell: Bool {
-    guard status.shell != nil else { return false }
-    return hasTerminal ? isInTerminal : modes.shell.isFocused && overlays.isEmpty && prompt == nil
-  }
 
   /// What to say if the place that takes the user's text closes; nil if keys are not text. The
   /// command line is not among these places, because only the user closes it.
   package var typingAtRisk: TypingGuard.Cause? {
     if context == .menu { return .menuClosed }
-    if isInTerminal { return .terminalClosed }
-    if modes.shell.isFocused && status.shell != nil || isShellOpening { return .shellClosed }
-    return modes.drill.typesWithoutColon && isOnCall ? .drillEnded : nil
+    if isInTerminal, hasTerminal { return isOnCall ? .drillEnded : .terminalClosed }
+    return modes.terminal.isFocused && showsTerminal || isShellOpening ? .shellClosed : nil
   }
 }

@@ -59,8 +59,8 @@ extension AppState {
     } else if !filter.isEmpty {
       filter = ""
       say("filter cleared")
-    } else if status.isShellOpen {
-      send(.closeShell)
+    } else if showsTerminal, !hasTerminal {
+      closeTerminal()
     } else if isInsideMachine, whatIf == nil {
       selectOwnMachine()
     } else {

@@ -27,6 +27,7 @@ extension AppState {
     playSlowMotion()
     followTravel()
     showDownload()
+    if modes.terminal.session.hasJustSent { modes.terminal.session.hasJustSent = false }
     commandLog.expire(now: realNow, isBusy: isBusy)
     modes.lesson.follow(lesson, at: realNow)
   }
@@ -38,14 +39,13 @@ extension AppState {
   package mutating func receive(
     _ events: [SessionEvent], status new: SessionStatus, view: SessionView
   ) {
+    lend(view)
     let shown = ShownSteps(status.story)
     let wasSeeking = status.clock.isSeeking
     let clients = status.clients
     let risk = typingAtRisk
-    let wasInTerminal = isInTerminal
-    var shell = status.shell
+    let wasInTask = isInTerminal && status.activity.lesson?.hasTerminal == true
     boxedStatus = Shared(wrappedValue: new)
-    lend(view)
     // A caption replaces whatever was said before it.
     if let step = status.story.guided?.step, step.id != shown.told, notice?.role != .error,
       step.actor != .user || isBusy
@@ -62,13 +62,10 @@ extension AppState {
     }
     for event in events {
       receive(event)
-      if case .timelineReplaced = event {
-        // Only the learner's own key ends a task here, and the next letter answers the next scene.
-        if !wasInTerminal { guardTyping(ifLost: risk) }
-        shell = nil
-      }
+      // Only the learner's own key ends a task here, and the next letter answers the next scene.
+      if case .timelineReplaced = event, !wasInTask { guardTyping(ifLost: risk) }
     }
-    followShellInTerminal(after: shell)
+    followTerminal()
     if self[OverviewScreen.self].isChartOpen, status.story.ending?.hasCost != true {
       self[OverviewScreen.self].isChartOpen = false
     }
@@ -134,6 +131,7 @@ extension AppState {
     case .commandStarted:
       self[OverviewScreen.self].isChartOpen = false
       guard let command = status.commands.foreground else { return }
+      if printsInTerminal { modes.terminal.session.begin(command, in: status) }
       overlays.makeRoom(for: command)
       withCommandLog { $0.begin(in: $1) }
       refreshOverlays(isForced: true)
@@ -145,9 +143,10 @@ extension AppState {
     case .commandRefused(let line, let reason):
       commandLog.begin(line, output: [SheetLine(reason, .error)])
       refreshOverlays(isForced: true)
-      if !(overlays.last is LogSheet), !hasTerminal { receive(.refused(reason)) }
-      if lesson?.progress?.current?.finding != nil, !line.contains(where: \.isWhitespace) {
-        say("If that is your finding, type: answer " + line)
+      if printsInTerminal {
+        modes.terminal.session.noteRefusal(of: line, because: reason)
+      } else if !(overlays.last is LogSheet) {
+        receive(.refused(reason))
       }
     case .lost(let losses):
       withCommandLog { log, _ in log.report(losses) }
@@ -155,8 +154,7 @@ extension AppState {
     case .shellOpened:
       updateCommandLog()
       modes.typingGuard = TypingGuard()
-      modes.terminal.isFocused = true
-      withMode(\.shell) { shell, _ in shell.didOpen() }
+      withMode(\.terminal) { $0.didOpenShell(in: $1) }
     case .movedToBackground: overlays.moveOutputToBackground()
     case .needsConfirmation(let question): overlays.append(QuestionBox(question))
     case .compared(let comparison, let moment, let notes):
@@ -164,9 +162,12 @@ extension AppState {
         TextSheet(
           comparing: comparison, among: timeline.branches, at: moment, with: notes,
           alphabet: hasScreen ? geometry.alphabet : nil))
-    case .listedFiles(let paths):
-      modes.prompt.fileChoices = paths
-      modes.terminal.offer(files: paths)
+    case .listedFiles(let paths): modes.prompt.fileChoices = paths
+    case .listedNames(let paths):
+      withMode(\.terminal) { terminal, context in
+        terminal.session.complete(withPaths: paths, in: context)
+        return []
+      }
     }
   }
 
@@ -211,7 +212,7 @@ extension AppState {
     // After a failed check, the learner goes on in the same terminal.
     if lesson?.failedRun == nil || lesson?.hasTerminal != true {
       commandLog = CommandLog(status, timeline)
-      modes.terminal = TaskTerminal()
+      modes.terminal = TerminalMode()
     }
     whatIf = nil
     let stagehand = lesson.map(Stagehand.init)

@@ -39,7 +39,7 @@ extension AppState {
     case .unreadable(let problem):
       // Only an error shows through the list of completions.
       return say(IgnoredInput.notice(for: problem), prompt == nil ? .warn : .error)
-    case .redraw where !isInShell && keys.intent(key, in: context) == nil: return
+    case .redraw where !isInTerminal && keys.intent(key, in: context) == nil: return
     default: isNew = false
     }
 
@@ -118,7 +118,7 @@ extension AppState {
 
   /// Whether keys are text at the moment.
   private var isTyping: Bool {
-    prompt != nil || isInShell || isInTerminal || isShellOpening || modes.typingGuard.cause != nil
+    prompt != nil || isInTerminal || isShellOpening || modes.typingGuard.cause != nil
   }
 
   /// Tells the user what to press instead of a key that is not bound in this context.
@@ -165,7 +165,8 @@ extension AppState {
     case .slower: send(.changePace(-1))
     case .undo where status.isShellOpen, .redo where status.isShellOpen,
       .startOver where status.isShellOpen:
-      say(hasTerminal ? "leave the shell with exit first" : "close the shell with Esc first", .warn)
+      say(
+        isInTerminal ? "leave the shell with exit first" : "close the shell with Esc first", .warn)
     case .undo: send(.undo)
     case .redo: send(.redo)
     case .startOver: send(.startOver)
@@ -238,12 +239,9 @@ extension AppState {
     case .edit: act { ObjectCommands(context: $0).edit() }
     case .logs: act { ObjectCommands(context: $0).logs() }
     case .describe: act { ObjectCommands(context: $0).describe() }
-    case .workstation where hasTerminal, .podShell where hasTerminal && status.isShellOpen:
-      modes.terminal.isFocused = true
+    case .workstation: openTerminal()
     case .leaveShell where !status.isShellOpen: say("no shell is open")
-    case .workstation where !status.isShellOpen || status.shell?.place != .workstation:
-      send(.run("ssh " + NodeLogin.workstation))
-    case .podShell, .workstation, .leaveShell: withMode(\.shell) { $0.enter($1) }
+    case .podShell, .leaveShell: withMode(\.terminal) { $0.enterShell($1) }
     case .mark: send(.mark(""))
     case .marks: perform([.openMenu(.marks)])
     case .goTo(let tick): send(.jump(tick))

@@ -26,6 +26,7 @@ extension ScreenContext {
     isSlow = state.status.isSlow
     pass = other == nil ? state.status.story.stop?.pass : nil
     step = other == nil ? state.litStep : nil
+    keptStep = other == nil ? state.stepOfLastCommand : nil
     firstUnshownStep = state.status.story.guided?.firstUnshown
     stepProgress =
       other == nil
@@ -52,7 +53,7 @@ extension ScreenContext {
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     commandRows = { CommandLogView(context: layers).rowsInPane(about: $0, $1) }
-    hasOverlay = !state.overlays.isEmpty || state.isInShell
+    hasOverlay = !state.overlays.isEmpty || state.isInTerminal && !state.hasTerminal
     hasSomethingToClose =
       !state.filter.isEmpty || state.commandLog.isVisible || state.status.clock.isSeeking
     track = state.sessionView.track

@@ -38,7 +38,7 @@ struct DrillBanner {
       let score = player.scoreLines + [player.isMock ? review : verdict]
       text = (player.showsScore ? score : [verdict] + player.causeLines).flatMap(wrap)
       if player.showsScore { most = max(most, height - 14) }
-    } else if !isTall, context.isInShell, context.status.shell?.isOnMachine == true {
+    } else if !isTall, context.isInTerminal, case .node? = context.status.shell?.place {
       // The shell needs the rows.
       let marks: [TextRun] = player.checkRuns
       let held: Int = marks.count { $0.role == .ok }

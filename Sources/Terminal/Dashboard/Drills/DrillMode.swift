@@ -14,8 +14,6 @@ struct DrillMode: Mode {
 
   /// The last key asked to quit.
   private var isLeaving: Bool = false
-  /// The last command was begun with a letter, so the next may be too.
-  private(set) var typesWithoutColon: Bool = false
 
   private static let listIntents: [Intent] = [
     .open, .edit, .podShell, .filter, .copy, .arrange, .columns, .move(.down), .move(.left),
@@ -36,9 +34,7 @@ struct DrillMode: Mode {
       let intent = context.keys.intent(key, in: context.keyContext)
     else { return nil }
     let onCall = OnCall(context: context)
-    if case .scroll = intent, context.overlays.isEmpty, onCall.showsLog {
-      return [.apply(.commandLog)]
-    }
+    if case .scroll = intent, context.overlays.isEmpty, context.hasTerminal { return [] }
     guard Self.listIntents.contains(intent), onCall.refuses(intent) else { return nil }
     return [
       .say(context.overlays.isEmpty ? "Open a live list first, such as :pods" : "Press Esc first")
@@ -92,19 +88,9 @@ struct DrillMode: Mode {
     let onCall = OnCall(context: context)
     let isOn = context.status.activity.isOnCall
     let isBare = isOn && context.overlays.isEmpty
-    func letters(besides kept: [Intent], in keyContext: KeyMapEntry.Context)
-      -> LayerKey<Self>.Trigger
-    {
-      .reserved(
-        Key.lowercaseLetters.filter { key in
-          let isKept = context.keys.intent(key, in: keyContext).map(kept.contains) == true
-          return !isKept && context.keys.intent(key, in: .main) != .quit
-        })
-    }
-    // The screen looks like a terminal, so people type the next command without a colon.
-    let beginCommand: (inout Self, Key) -> [LayerAction] = { mode, key in
-      mode.typesWithoutColon = true
-      return [.closeOverlays, .ask(key.text)]
+    // The terminal is still in sight, so people type on after they have given its keys away.
+    let letters = Key.lowercaseLetters.filter { key in
+      ![.quit, .podShell].contains(context.keys.intent(key, in: .main))
     }
     let asksFirst = isOn && !isLeaving && !context.isInClass
     return [
@@ -112,22 +98,18 @@ struct DrillMode: Mode {
         mode.isLeaving = true
         return [.say("Press the key again to leave; `orrery drill --resume` continues", .warn)]
       },
-      // Long output opens in a sheet, which the next command replaces.
+      LayerKey(.reserved(letters), "", if: isBare && context.hasTerminal) { _, key in
+        [.ask(key.text)]
+      },
       LayerKey(
-        letters(besides: [.back, .quit], in: .popup), "",
-        if: isOn && context.overlays.showsOutput,
-        perform: beginCommand),
+        .intent(.workstation), "", if: isOn && !context.hasTerminal, hint: ModeHint("Terminal"),
+        .passOn),
       LayerKey(
-        letters(besides: [.quit, .podShell], in: .main), "", if: isBare && onCall.showsLog,
-        perform: beginCommand),
-      LayerKey(.intent(.workstation), "", if: isOn, hint: ModeHint("Terminal"), .passOn),
-      LayerKey(
-        .intent(.podShell), "", if: isBare && onCall.refuses(.podShell), hint: ModeHint("ssh"),
+        .intent(.podShell), "", if: isBare && onCall.refuses(.podShell),
         .ask("ssh ")),
       LayerKey(.intent(.help), "", if: isOn) { _, _ in [onCall.help] },
       LayerKey(.intent(.view(.nodes)), "", if: isOn, .apply(.submit("nodes"))),
       LayerKey(.intent(.view(.pods)), "", if: isOn, .apply(.submit("pods"))),
-      LayerKey(.intent(.move(.up)), "", if: isBare && onCall.showsLog, .apply(.commandLog)),
       // The dashboard's own details know more than kubectl does.
       LayerKey(.intent(.open), "", if: isBare && onCall.showsList, .apply(.describe)),
     ]

@@ -19,15 +19,16 @@ struct OnCall {
   ]
 
   /// The lists read etcd directly, so they must go dark when kubectl does.
-  var isAPIAnswering: Bool {
-    context.snapshot.masters.contains { context.timeline.world.isAPIServerReady(on: $0) }
+  var isAPIAnswering: Bool { Self.showsList(on: .resources, context.snapshot, context.timeline) }
+
+  static func showsList(on screen: ScreenID, _ snapshot: Snapshot, _ timeline: WorldTimeline)
+    -> Bool
+  {
+    screen == .resources && snapshot.masters.contains { timeline.world.isAPIServerReady(on: $0) }
   }
   var showsList: Bool {
     context.status.activity.isOnCall && context.screen == .resources && isAPIAnswering
   }
-  /// The commands and their output fill the screen, as in a terminal.
-  var showsLog: Bool { context.status.activity.isOnCall && !showsList }
-
   func refuses(word: String) -> Bool {
     context.status.activity.isOnCall && !Self.words.contains(word)
       && !(word == "filter" && showsList)
@@ -55,13 +56,12 @@ struct OnCall {
     guard !(context.overlays.last is CommandHelpSheet) else { return .apply(.back) }
     let drill = context.sessionView.drill
     let tools = [
-      (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
-      ("$", "the workstation's terminal, with vi, files and Tab"),
-      (":pods -A", "a live list of any kind: Enter describes, e edits, i shell"),
-      (":ssh NODE", "a shell on a node: systemctl, journalctl, crictl, vi"),
-      ("!", "your own shell, with ssh; with --serve, the real kubectl"),
-      ("L", "read earlier output (:log)"),
-      ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),
+      ("kubectl", "as on a real cluster, with vi, files and Tab"),
+      ("ssh NODE", "a shell on a node: systemctl, journalctl, crictl, vi"),
+      (":pods -A", "a live list of any kind: Enter describes, e edits, $ returns"),
+      (":drill wait", "skip ahead, as in :drill wait 1m"),
+      ("Ctrl-]", "the dashboard's keys: Space pauses, + and - change the speed"),
+      ("Ctrl-] !", "your own shell, with ssh; with --serve, the real kubectl"),
     ]
     let aim =
       drill?.incident.drill.source.isTask == true

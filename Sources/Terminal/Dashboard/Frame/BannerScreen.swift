@@ -12,8 +12,11 @@ struct BannerScreen {
   func render(theme: Theme) -> ScreenFrame? {
     guard state.lesson != nil || state.status.activity.isDrill else { return nil }
     let context = state.layerContext
-    if let banner = LessonBanner(context, width: width, height: height) {
-      return render(below: banner, theme: theme)
+    let ownWidth = TerminalLayout.widthOfLesson(in: context) ?? width
+    if let banner = LessonBanner(context, width: ownWidth, height: height) {
+      let lesson = BannerScreen(state: state, width: ownWidth, height: height)
+        .render(below: banner, theme: theme)
+      return ownWidth == width ? lesson : addTerminal(beside: lesson, below: banner, theme: theme)
     }
     return DrillBanner(context, width: width, height: height).map {
       render(below: $0, theme: theme)
@@ -26,8 +29,6 @@ struct BannerScreen {
       buffer: CellBuffer(width: width, height: height, style: theme.base))
     var below: AppState = state
     below.modes.lesson.isHidden = true
-    let isInOwnShell = state.isInShell && !state.hasTerminal
-    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !isInOwnShell
     if rows < height {
       below.framing.isAbove = true
       below.framing.hidesKeys = hasKeys
@@ -67,17 +68,45 @@ struct BannerScreen {
       frame.geometry.lessonKeys = [:]
       return frame
     }
+    if width == state.screenSize.width || !state.hasTerminal {
+      renderKeys(into: &frame, below: banner, theme: theme)
+    }
+    return frame
+  }
+
+  private var hasKeys: Bool { state.prompt == nil && state.overlays.isEmpty }
+
+  private func renderKeys(into frame: inout ScreenFrame, below banner: LessonBanner, theme: Theme) {
     var paged = state
     paged.modes.lesson.knownPages = banner.pages.count
     KeyRow(state: paged, context: paged.layerContext).render(
       into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
+  }
+
+  private func addTerminal(beside lesson: ScreenFrame, below banner: LessonBanner, theme: Theme)
+    -> ScreenFrame
+  {
+    var frame = lesson
+    frame.buffer = CellBuffer(width: width, height: height, style: theme.base)
+    frame.buffer.copy(rows: 0..<height, of: lesson.buffer, x: 0, y: 0)
+    let (edge, place) = frame.buffer.bounds.cut(bottom: 1).rest.cut(left: lesson.buffer.width).rest
+      .cut(left: 1)
+    let layers = state.layerContext
+    var canvas = Canvas(context: ScreenContext(state, beside: layers), frame: frame, theme: theme)
+    for row in 0..<edge.height {
+      canvas.line(String(theme.glyphs.box.vertical), .border, in: edge, row: row)
+    }
+    TerminalView(context: layers, notice: state.notice).render(&canvas, in: place)
+    frame = canvas.frame
+    // A click is counted from below the banner.
+    frame.geometry.shell = frame.geometry.shell.lowered(by: -banner.rows)
+    if hasKeys, !state.framing.hidesKeys { renderKeys(into: &frame, below: banner, theme: theme) }
     return frame
   }
 
   private func render(below banner: DrillBanner, theme: Theme) -> ScreenFrame {
     let rows = banner.rows
     var below: AppState = state
-    let hasKeys = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
     below.framing.isAbove = true
     below.framing.hidesKeys = hasKeys
     below.framing.hidesTabs = state.isOnCall || !banner.isTall && !state.isBig

@@ -101,7 +101,7 @@ struct Footer {
   /// There it covers at most the top edge of a picture that fills the screen.
   private var showsNoticeBelowNext: Bool {
     let isFull = layers.showsPicture && state.sceneStage == nil && keptRows + dockRows == 0
-    return isFull && state.overlays.isEmpty && state.status.shell == nil
+    return isFull && state.overlays.isEmpty && !state.showsTerminal
   }
 
   /// On the first row of the pane Nodes, it leaves the title in sight.
@@ -229,7 +229,7 @@ extension AppState {
   var isSuggesting: Bool {
     let playsRole = !timeline.world.playedRoles.isEmpty && layerContext.playedRole != nil
     let isLed = status.activity != .free || isQuizzing || playsRole
-    return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
+    return overlays.isEmpty && !isInTerminal && !isLed && !isSilent && !isStoryPlaying
   }
 
   /// While the user follows the steps, NEXT says all that there is to do.

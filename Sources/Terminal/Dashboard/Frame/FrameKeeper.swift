@@ -67,7 +67,7 @@ package struct FrameKeeper {
     let fits = size.width >= minimum.width && size.height >= minimum.height
     let isFramed = state.isBig || state.isOnCall
     let hasMessage = state.notice != nil || state.modes.typingGuard.cause != nil
-    let hasOthers = state.status.shell != nil || state.status.clients != nil
+    let hasOthers = state.showsTerminal || state.status.clients != nil
     return fits && !isFramed && !hasMessage && !hasOthers
   }
 

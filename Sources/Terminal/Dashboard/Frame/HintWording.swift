@@ -195,7 +195,8 @@ struct HintWording {
   private func back(_ plain: Words) -> Words? {
     if state.isZoomed { return plain.with(priority: HintPriority.highest) }
     if context != .main { return plain.with(priority: HintPriority.high) }
-    return state.status.isShellOpen ? Words(title: "Close", priority: HintPriority.raised) : nil
+    return state.showsTerminal && !state.hasTerminal
+      ? Words(title: "Close", priority: HintPriority.raised) : nil
   }
 
   private var canOpen: Bool {

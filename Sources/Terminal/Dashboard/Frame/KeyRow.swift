@@ -13,10 +13,13 @@ struct KeyRow {
     into frame: inout ScreenFrame, in row: Rect, theme: Theme, view: ScreenContext? = nil
   ) {
     let stack = state.modes.stack(in: context).filter { !($0 is TypingGuard) }
-    // A shell takes every key, and a popup has keys of its own.
+    // The terminal takes every key, and a popup has keys of its own.
     var hinting = state.context == .main ? stack : []
-    if state.isInShell { hinting = [state.modes.shell] }
-    if state.isInTerminal { hinting = [state.modes.lesson, state.modes.terminal] }
+    if state.isInTerminal {
+      let isPaging = state.modes.terminal.session.pager != nil
+      let activities = stack.filter { $0 is LessonMode && state.hasTerminal || $0 is DrillMode }
+      hinting = (isPaging ? [] : activities) + [state.modes.terminal]
+    }
     let own = hinting.flatMap { $0.hints(in: context, theme.glyphs) }
     let taken = hinting.flatMap { $0.takenKeys(in: context) }
     let hasBanner = state.lesson != nil || state.status.activity.isDrill

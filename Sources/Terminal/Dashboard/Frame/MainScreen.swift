@@ -71,17 +71,13 @@ public enum MainScreen {
       spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
     }
     let layers = footer.layers
-    let shell = ShellView(context: layers)
-    let terminal =
-      layers.hasTerminal ? TaskTerminalView(context: layers, notice: state.notice) : nil
-    let (main, below) = layout.main.cut(
-      bottom: terminal?.reservedRows(of: layout.main)
-        ?? shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
+    let terminal = TerminalView(context: layers, notice: layers.hasTerminal ? state.notice : nil)
+    let places = TerminalLayout(view: terminal)
+    let (main, below) = layout.main.cut(bottom: places.reservedRows(of: layout.main))
     if OnCall(context: layers).showsList {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
-    } else if state.isBlind, terminal == nil {
+    } else if state.isBlind, !layers.hasTerminal {
       let bottom = below.isEmpty ? layout.message.y : below.y
-      if state.isOnCall { canvas.frame.geometry.view = main }
       BlindScreen.render(
         layers, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
@@ -89,21 +85,17 @@ public enum MainScreen {
       canvas.frame.geometry.view = main
       canvas.frame.geometry.plannedHeight = canvas.plannedHeight(of: main) + canvas.context.dockRows
       if below.isEmpty || !main.isEmpty { state.openScreen.render(&canvas, in: main) }
-
     }
-    if let terminal {
-      let place = terminal.place(in: layout.main, below: canvas.frame.geometry.stage)
+    let place = places.place(in: layout.main, below: canvas.frame.geometry.stage)
+    terminal.render(&canvas, in: place)
+    guard !layers.hasTerminal else {
       // The scene's focus is sought in the view, and what lies around it is dimmed.
-      canvas.frame.geometry.view = main.cut(top: max(place.y - main.y, 0)).top
-      terminal.render(&canvas, in: place)
+      canvas.frame.geometry.view = main.cut(top: layout.main.height - place.height).top
       return footer.renderKeys(into: &canvas.frame, in: layout.hints, view: canvas.context, theme)
     }
-    if !below.isEmpty { canvas.frame.buffer.fill(below, theme.base) }
-    shell.render(&canvas, in: below)
     footer.render(
       into: &canvas.frame, layout: layout, spareRow: spareRow, view: canvas.context, theme: theme)
   }
-
 }
 
 extension AppState {

@@ -32,8 +32,8 @@ struct Candidates: ContextReader {
     case ("ssh", 1):
       let names = timeline.world.hosts.filter { $0.isInCluster && $0.role != .loadBalancer }
         .prefix(500).map(\.name)
-      return context.modes.prompt.input?.head.contains("@") == true
-        ? names.map { "root@" + $0 } : names
+      let input = context.modes.prompt.input ?? context.modes.terminal.session.input
+      return input.head.contains("@") ? names.map { "root@" + $0 } : names
     case ("request", 1): return ["election"] + timeline.world.userObjects(.service).map(\.key.name)
     case ("theme", 1): return context.themeNames
     case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]

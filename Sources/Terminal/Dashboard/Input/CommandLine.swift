@@ -21,9 +21,8 @@ enum PromptKind: Sendable, Hashable {
 extension AppState {
   /// Opens the prompt.
   mutating func ask(_ kind: PromptKind, text: String = "") {
-    if kind == .command, hasTerminal, overlays.isEmpty {
-      guard status.shell != nil else { return modes.terminal.open(with: text, history: history) }
-      if !text.isEmpty { return send(.typeInShell(Array(text.utf8))) }
+    if kind == .command, hasTerminal, overlays.isEmpty, status.shell?.isOnMachine != false {
+      return modes.terminal.focus(typing: text.isEmpty ? ":" : text)
     }
     modes.prompt.kind = kind
     modes.prompt.pastedLines = []
@@ -55,7 +54,7 @@ extension AppState {
 
   mutating func submit(_ line: String) {
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
-    guard !words.isEmpty, !submitInTerminal(line), !submitInClass(line, words) else { return }
+    guard !words.isEmpty, !submitFinding(line), !submitInClass(line, words) else { return }
     guard !status.opening.isBooting || !CommandWord.needsCluster(words[0]) else {
       send(.enter([QueuedLine(line)], mayStartAtOnce: false))
       return say("the command will run once the cluster has booted")
@@ -70,7 +69,8 @@ extension AppState {
     if let actions = DrillMode.submit(words, in: layerContext) {
       perform(actions)
     } else if !submitOwn(words), !submitList(words), !submitK9s(words) {
-      let mayAsk = hasScreen && status.commands.queue.lines.isEmpty && prompt == nil && !hasTerminal
+      let mayAsk =
+        hasScreen && status.commands.queue.lines.isEmpty && prompt == nil && !isInTerminal
       return send(mayAsk ? .runUnlessMisspelt(line, among: CommandWord.names) : .run(line))
     }
     openLongNotice()

@@ -75,6 +75,7 @@ extension AppState {
     } else if let command {
       while !overlays.isEmpty, status.commands.queue.lines.isEmpty { back() }
       openList(command.settings, filter: command.filter, isDeeper: false)
+      if showsTerminal, !hasTerminal { modes.terminal.isFocused = false }
     } else {
       say(ListCommand.usage(of: word, kind), .warn)
     }

@@ -9,8 +9,7 @@ extension AppState {
 
   /// Runs one line at once, and several as a script.
   mutating func enter(_ lines: [String]) {
-    for line in lines where line != history.last && !line.contains("\n") { history.append(line) }
-    history = history.suffix(TextInput.historyLimit)
+    remember(lines)
     if lines.count < 2, !status.commands.queue.hasOpenDocument {
       let line = lines.first ?? ""
       // Typed alone, the word is a guess. In a script it restarts the control plane.
@@ -24,11 +23,16 @@ extension AppState {
     send(.enter(entered, mayStartAtOnce: isClockFree))
   }
 
+  mutating func remember(_ lines: [String]) {
+    for line in lines where line != history.last && !line.contains("\n") { history.append(line) }
+    history = history.suffix(TextInput.historyLimit)
+  }
+
   /// Whether a queued line can start.
   package var hasLineReady: Bool {
     status.commands.queue.hasLineReady && !status.opening.isBooting && !status.clock.isSeeking
       && context != .question
-      && !isInShell
+      && !(isInTerminal && status.isShellOpen)
   }
 }
 
@@ -40,7 +44,7 @@ extension CommandWord {
   static func isForSimulator(_ line: String) -> Bool {
     let word = String(line.split(whereSeparator: \.isWhitespace).first ?? "")
     return word != "ssh"
-      && (names + ["drill", "hint", "q!", TaskTerminal.answerWord]).contains(word)
+      && (names + ["drill", "hint", "q!", TerminalLine.answerWord]).contains(word)
   }
 }
 

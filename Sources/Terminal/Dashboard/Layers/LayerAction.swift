@@ -23,7 +23,9 @@ enum LayerAction {
   case enter([String])
   /// Filters the list or searches the sheet, whichever the bottom line is open for.
   case narrow(String)
-  case completeInShell
+  /// Adds a line to the history.
+  case remember(String)
+  case closeTerminal
 
   case open(any Overlay)
   case openMenu(Menu.Topic)

@@ -41,7 +41,9 @@ final class LayerContext {
   let overlays: [any Overlay]
   let hasTerminal: Bool
   let isInTerminal: Bool
-  let isInShell: Bool
+  let keepsTerminal: Bool
+  let showsTerminal: Bool
+  let printsInTerminal: Bool
   let isShellOpening: Bool
   let hasWarning: Bool
   let whatIf: WhatIfState?
@@ -75,7 +77,9 @@ final class LayerContext {
     overlays = state.overlays
     hasTerminal = state.hasTerminal
     isInTerminal = state.isInTerminal
-    isInShell = state.isInShell
+    keepsTerminal = state.keepsTerminal
+    showsTerminal = state.showsTerminal
+    printsInTerminal = state.printsInTerminal
     isShellOpening = state.isShellOpening
     hasWarning = state.notice?.role == .warn
     whatIf = state.whatIf

@@ -13,22 +13,13 @@ struct BlindScreen {
     "  describe pod X   logs X                   etcdctl endpoint status",
   ]
 
-  private static let drillTips: [String] = [
-    "Type a command, as on a real cluster. Time is passing; ? lists the keys.",
-    "  get pods -A -o wide     describe pod NAME     logs NAME     get events",
-    "  pods, svc or any other kind alone opens a live list",
-    "  ssh NODE opens a shell on a node, even when kubectl gets no answer",
-  ]
-
   static func render(_ context: LayerContext, _ canvas: inout Canvas, in rect: Rect) {
-    let frame: PaneFrame = PaneFrame(
-      title: context.status.activity.isOnCall ? "Commands" : "On call", isFocused: true)
+    let frame: PaneFrame = PaneFrame(title: "On call", isFocused: true)
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)
     let log: [SheetLine] = context.commandLog.entries.suffix(20).flatMap(\.linesAboveStatus)
-    let lines: [SheetLine] =
-      (context.status.activity.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
+    let lines: [SheetLine] = tips.map { SheetLine($0, .dim) } + log
     let view = CommandLogView(context: context)
     let rows: [TextRun] = view.wrapped(lines.suffix(max(0, inner.height))) + view.statusRows
     for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
@@ -44,7 +35,7 @@ struct BlindScreen {
       .big, .help, .words, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed,
       .submit:
       return false
-    case .podShell, .leaveShell: return !context.status.isShellOpen
+    case .podShell, .leaveShell: return !context.showsTerminal
     case .move, .scroll, .filter, .copy: return context.overlays.isEmpty
     default: return true
     }

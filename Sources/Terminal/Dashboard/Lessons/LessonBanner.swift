@@ -28,7 +28,8 @@ struct LessonBanner {
 
   /// At the size that was drawn last.
   init?(_ context: LayerContext) {
-    self.init(context, width: context.screenSize.width, height: context.screenSize.height)
+    let width = TerminalLayout.widthOfLesson(in: context) ?? context.screenSize.width
+    self.init(context, width: width, height: context.screenSize.height)
   }
 
   /// Nil without a lesson, or while its narration is hidden.
@@ -52,7 +53,7 @@ struct LessonBanner {
     var most = min(spare, isPhone ? 12 : 8)
     // A stage needs fewer rows than the whole dashboard.
     if hasTable, isStaged, !isPhone { most = min(spare + 2, Self.summaryRows) }
-    if player.scene.hasSteps, !isPhone { most = min(spare, Self.rowsOfSteps(height: height)) }
+    if player.scene.hasSteps, !isPhone { most = min(spare, Self.rowsOfSteps(height, context)) }
     if isBrief { most = 2 }
     if fills { most = height - 2 }
     let caption = isStaged ? Self.caption(in: context) : nil
@@ -81,8 +82,12 @@ struct LessonBanner {
     pages = Self.paginate(own.blocks, rows: text)
   }
 
-  private static func rowsOfSteps(height: Int) -> Int {
-    max(height / 4 + (height >= 30 ? 1 : 0), stageRows)
+  /// They get two fifths of the rows that they share with the picture.
+  private static func rowsOfSteps(_ height: Int, _ context: LayerContext) -> Int {
+    let isOverTerminal = context.hasTerminal && TerminalLayout.widthOfLesson(in: context) == nil
+    let frameRows = 4
+    let shared = (isOverTerminal ? height / 2 : height) - frameRows
+    return max(shared * 2 / 5, stageRows)
   }
 
   private static func paginate(_ blocks: [[Narration.Line]], rows: Int) -> [[Narration.Line]] {

@@ -145,7 +145,8 @@ struct LessonMode: Mode {
 
   private func backward(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
     let hasBack = !isHidden && (lesson.phase != .running || lesson.scene.hasBeats)
-    let scrollsTerminal = context.isInTerminal && context.commandLog.hasCommands
+    let scrollsTerminal =
+      context.isInTerminal && !context.modes.terminal.session.transcript.lines.isEmpty
     let back = ModeHint("Back", priority: lesson.isSolving ? 7 : 11)
     let reset = ModeHint(
       "Reset", priority: lesson.isSolving ? 11 : 7, label: context.label(ofReserved: "R"))
@@ -160,7 +161,7 @@ struct LessonMode: Mode {
         return []
       },
       LayerKey(
-        .reserved([.ctrl("r")]), "Start the scene again",
+        .reserved([.ctrl("r")]), "Start the scene again", if: !context.isInTerminal,
         hint: hasBack && lesson.phase != .summary ? reset : nil, .send(.lesson(.reset))),
     ]
   }
@@ -276,18 +277,21 @@ struct LessonMode: Mode {
     let isStaged = context.sceneStage != nil
     let hasNotes = !lesson.scene.notes.isEmpty && !context.isInBrowser && !isHidden
     let shownTitle = isStaged ? "Dashboard" : "Hide"
+    let isTyping = context.isInTerminal
     let text = ModeHint(
       isHidden ? "Lesson" : shownTitle, priority: isHidden ? 20 : 6,
       label: context.label(ofReserved: "T"))
     let notes = ModeHint("Notes", priority: 4, label: context.label(ofReserved: "N"))
     return [
       LayerKey(
-        .spare([.char("?")]), "", if: isStaged && context.overlays.isEmpty && !context.isInTerminal,
+        .spare([.char("?")]), "", if: isStaged && context.overlays.isEmpty && !isTyping,
         hint: ModeHint("Words", priority: 13), .apply(.words)),
-      LayerKey(.reserved([.ctrl("t")]), "Hide or show the text", hint: text) { mode, _ in
+      LayerKey(.reserved([.ctrl("t")]), "Hide or show the text", hint: isTyping ? nil : text) {
+        mode, _ in
         mode.toggleText()
       },
-      LayerKey(.spare([.ctrl("n")]), "Speaker's notes", hint: hasNotes ? notes : nil) { _, _ in
+      LayerKey(.spare([.ctrl("n")]), "Speaker's notes", hint: hasNotes && !isTyping ? notes : nil) {
+        _, _ in
         [NotesSheet.toggle(in: context)]
       },
     ]

@@ -54,12 +54,17 @@ struct StepList {
     if showsCommands { lines += step.commands.flatMap { command(figures.fill($0), text) } }
     guard step.finding != nil else { return lines }
     return lines
-      + text.hanging("Then type: \(TaskTerminal.answerWord) YOUR-FINDING", .dim, from: "  ")
+      + text.hanging("Then type: \(TerminalLine.answerWord) YOUR-FINDING", .dim, from: "  ")
   }
 
   /// A click types it.
   private static func command(_ command: String, _ text: Narration) -> [Line] {
-    text.hanging(command, .info, from: "    ", isOutput: true).map { line in
+    let indent = "    "
+    let rows = WrappedCommand(command, columns: text.columns - indent.count).rows
+    let lines = rows.enumerated().flatMap { number, row in
+      text.hanging(row, .info, from: number == 0 ? "  $ " : indent, isOutput: true)
+    }
+    return lines.map { line in
       var clickable = line
       let last = line.count - 1
       clickable[last].commands = [(0..<TextWidth.of(line[last].text), command)]
@@ -70,7 +75,7 @@ struct StepList {
   /// Each step's commands, and its finding.
   static func solution(of player: LessonPlayer, wrappedBy text: Narration) -> [Narration.Line] {
     player.scene.taskSteps.flatMap { step -> [Line] in
-      let answer = step.finding.map { ["\(TaskTerminal.answerWord) \($0.accepted[0])"] } ?? []
+      let answer = step.finding.map { ["\(TerminalLine.answerWord) \($0.accepted[0])"] } ?? []
       return (step.commands + answer).flatMap { command(player.figures.fill($0), text) }
     }
   }

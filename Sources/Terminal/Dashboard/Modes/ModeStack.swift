@@ -4,8 +4,7 @@ import Widgets
 /// The modes, each with its state.
 struct Modes: Sendable {
   var typingGuard: TypingGuard = TypingGuard()
-  var terminal: TaskTerminal = TaskTerminal()
-  var shell: ShellMode = ShellMode()
+  var terminal: TerminalMode = TerminalMode()
   var prompt: PromptMode = PromptMode()
   var quiz: QuizMode = QuizMode()
   var role: RoleMode = RoleMode()
@@ -15,7 +14,7 @@ struct Modes: Sendable {
   var announced: Set<String> = []
 
   /// From the top.
-  private var all: [any Mode] { [typingGuard, terminal, shell, prompt, quiz, role, lesson, drill] }
+  private var all: [any Mode] { [typingGuard, terminal, prompt, quiz, role, lesson, drill] }
 
   func stack(in context: LayerContext) -> [any Mode] { all.filter { $0.isActive(in: context) } }
 
@@ -23,8 +22,7 @@ struct Modes: Sendable {
   mutating func store(_ mode: any Mode) {
     switch mode {
     case let mode as TypingGuard: typingGuard = mode
-    case let mode as TaskTerminal: terminal = mode
-    case let mode as ShellMode: shell = mode
+    case let mode as TerminalMode: terminal = mode
     case let mode as PromptMode: prompt = mode
     case let mode as QuizMode: quiz = mode
     case let mode as RoleMode: role = mode
@@ -43,10 +41,12 @@ extension Mode {
   func hints(in context: LayerContext, _ glyphs: Glyphs) -> [(hint: HintLine.Hint, key: Key?)] {
     keys(in: context).compactMap { row in
       let keys = row.keys(in: context.keys)
-      guard row.isOn, let hint = row.hint, let first = keys.first else { return nil }
-      let label = hint.label ?? first.label(glyphs)
+      guard row.isOn, let hint = row.hint, let label = hint.label ?? keys.first?.label(glyphs)
+      else { return nil }
       let isChoice = keys.count > 1 && hint.label != nil
-      return (HintLine.Hint(label, hint.title, priority: hint.priority), isChoice ? nil : first)
+      return (
+        HintLine.Hint(label, hint.title, priority: hint.priority), isChoice ? nil : keys.first
+      )
     }
   }
 

@@ -87,7 +87,7 @@
     enum Course: String { case first = "L01", lab }
 
     /// The column at which a task's terminal takes the first letter.
-    private static let afterPrompt: Int = 3
+    private static let afterPrompt: Int = " root@workstation:~# ".count
 
     let socket: LoopbackSocket
     var prng: PRNG

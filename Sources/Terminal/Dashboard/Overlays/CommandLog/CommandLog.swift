@@ -20,9 +20,6 @@ struct CommandLog: Sendable {
 
     /// False for an action that a key or a menu has made.
     var isCommand: Bool = true
-    /// It has only been typed, and a command that starts from it takes its place.
-    var isEcho: Bool = false
-    var hasSucceeded: Bool = false
 
     var lines: [SheetLine] { [SheetLine((isCommand ? "$ " : "") + line, .hintKey)] + output }
     /// Without the status that a row of its own shows.
@@ -38,8 +35,6 @@ struct CommandLog: Sendable {
   private var finishedAt: UInt64?
 
   init() {}
-
-  var hasCommands: Bool { entries.contains(where: \.isCommand) }
 
   /// With the actions that the user's own cluster has seen already.
   init(_ status: SessionStatus, _ timeline: WorldTimeline) {
@@ -72,12 +67,6 @@ struct CommandLog: Sendable {
   mutating func begin(
     _ line: String, output: [SheetLine] = [], running: Int? = nil, isDocked: Bool = false
   ) {
-    var line = line
-    if isDocked || running != nil || !output.isEmpty, entries.last?.isEcho == true {
-      let typed = entries.removeLast().line
-      // A command's title has lost the quotes that a real shell needs.
-      if Self.withoutQuotes(typed) == Self.withoutQuotes(line) { line = typed }
-    }
     entries.append(Entry(line: line, output: output, running: running, isDocked: isDocked))
     if entries.count > Self.entryLimit, let old = entries.firstIndex(where: { $0.running == nil }) {
       entries.remove(at: old)
@@ -85,25 +74,6 @@ struct CommandLog: Sendable {
     if isDocked { isVisible = true }
     finishedAt = nil
   }
-
-  private static func withoutQuotes(_ line: String) -> String {
-    line.filter { $0 != "'" && $0 != "\"" }
-  }
-
-  /// Enters a line that has been typed into a terminal.
-  mutating func echo(_ line: String) {
-    begin(line)
-    entries[entries.count - 1].isEcho = true
-  }
-
-  /// Adds to the output of the last command.
-  mutating func print(_ lines: [SheetLine]) {
-    guard let index = entries.lastIndex(where: \.isCommand) else { return }
-    entries[index].output += lines.suffix(Self.outputLimit)
-    entries[index].isEcho = false
-  }
-
-  mutating func clear() { entries.removeAll { $0.running == nil } }
 
   mutating func dock(_ number: Int) {
     guard let index = entries.lastIndex(where: { $0.running == number }) else { return }
@@ -150,7 +120,6 @@ struct CommandLog: Sendable {
         ? [SheetLine("(\(omitted) earlier lines omitted)", .dim)] + lines.dropFirst(omitted) : lines
       if run.isFinished {
         entries[index].running = nil
-        entries[index].hasSucceeded = run.progress == .exited(code: 0)
         if entries[index].isWaiting, run.number != shown { results.append(index) }
       }
       entries[index].isWaiting = waiting.contains { $0.number == run.number }
@@ -171,10 +140,10 @@ extension CommandLog {
   /// Enters the command that has just started.
   mutating func begin(in context: LayerContext) -> [LayerAction] {
     guard let run = context.status.commands.foreground else { return [] }
-    let isInLog = context.overlays.last is LogSheet || context.hasTerminal
+    let isInLog = context.overlays.last is LogSheet || context.printsInTerminal
     let sparesStage = context.isBeforeRoom && !run.traits.contains(.etcdStream)
     let isDocked =
-      OnCall(context: context).showsLog || run.traits.contains(.redirected) || sparesStage
+      run.traits.contains(.redirected) || sparesStage
       || run.traits.isDisjoint(with: [.reads, .etcdStream])
     begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
     return isDocked || isInLog ? [] : [.open(OutputSheet(run, in: context))]
@@ -209,7 +178,7 @@ extension CommandLog {
 
   /// Opens a docked command's result in a sheet if it is too long for the dock.
   mutating func expandLongOutput(in context: LayerContext) -> [LayerAction] {
-    guard !context.hasTerminal, let run = context.status.commands.foreground, run.isFinished,
+    guard let run = context.status.commands.foreground, run.isFinished,
       !run.traits.contains(.printsProgress), isVisible,
       run.traits.contains(.onNode) || !run.traits.contains(.waitsForCluster),
       entries.last?.line == run.title,

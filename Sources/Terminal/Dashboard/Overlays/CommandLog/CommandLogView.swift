@@ -45,7 +45,7 @@ struct CommandLogView {
 
   /// The dock's height in rows, including the title.
   var height: Int {
-    guard pane == nil, !context.hasTerminal else { return 0 }
+    guard pane == nil, !context.hasTerminal, !context.isInTerminal else { return 0 }
     guard briefResult == nil else { return 1 }
     return rows.isEmpty ? 0 : rows.count + 1
   }
@@ -54,7 +54,7 @@ struct CommandLogView {
   private var briefResult: (line: String, output: TextRun)? {
     let followsLateResult = context.commandLog.entries.dropLast().last?.isLate == true
     guard context.commandLog.isVisible, context.showsPicture, !followsLateResult, !context.isBlind,
-      !OnCall(context: context).showsLog, !(context.overlays.last is LogSheet),
+      !(context.overlays.last is LogSheet),
       let entry = context.commandLog.entries.last(where: \.isDocked), entry.running == nil,
       entry.output.count == 1, case let printed = wrapped(entry.output[...]), printed.count == 1,
       let output = printed.first,
@@ -67,7 +67,6 @@ struct CommandLogView {
 
   private var rowLimit: Int {
     // The pane's title and the command's own line take two rows.
-    if OnCall(context: context).showsLog { return max(context.geometry.view.height - 2, 1) }
     if let pane { return min(pane.height - 2, 6) }
     return context.screenSize.height < 34 ? 3 : 6
   }

@@ -41,8 +41,7 @@ struct CommandOutput: ContextReader {
     return text
   }
 
-  /// The command's output so far, with a status line if it is still running.
-  func lines(of command: CommandState) -> [SheetLine] {
+  static func printedLines(of command: CommandState) -> [SheetLine] {
     var lines: [SheetLine] = []
     for piece in command.output where !piece.text.isEmpty {
       var parts = piece.text.split(separator: "\n", omittingEmptySubsequences: piece.isError)
@@ -53,6 +52,12 @@ struct CommandOutput: ContextReader {
         lines.append(SheetLine(Self.untabbed(line), role))
       }
     }
+    return lines
+  }
+
+  /// The command's output so far, with a status line if it is still running.
+  func lines(of command: CommandState) -> [SheetLine] {
+    var lines = Self.printedLines(of: command)
     if let ending = command.ending {
       // kubectl prints nothing when a stream ends, so add a line about it.
       lines.append(SheetLine(ending, .dim))
