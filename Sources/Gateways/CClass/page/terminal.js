@@ -55,6 +55,9 @@ const keyNames = {
  */
 const reserved = { t: "t", n: "n", r: "r", w: "w", "†": "t", "®": "r", "∑": "w" };
 
+/** With Alt, these edit a line as in bash. */
+const editingKeys = "bdf.";
+
 /** With Ctrl, these find, reload and paste. */
 const browserLetters = "frv";
 
@@ -76,6 +79,7 @@ function keyName(event) {
     return /^[a-z\]]$/.test(letter) && !isBrowsers ? `ctrl-${letter}` : undefined;
   }
   if (altKey && !ctrlKey && reserved[key]) return `ctrl-${reserved[key]}`;
+  if (altKey && !ctrlKey && editingKeys.includes(key)) return `alt-${key}`;
   // AltGr and a Mac's Option key type signs. With a plain letter or digit, Alt is a shortcut.
   return altKey && /^[a-z0-9]$/i.test(key) ? undefined : key;
 }
