@@ -5,12 +5,12 @@ see PAUSE | no faults
 press :
 type ssh worker-1
 press enter
-see Node shell: root@worker-1
+see Terminal on worker-1
 type echo before-edit > note; vi note; echo ended-$?
 press enter
 see ended-0
 press ctrl-d
-gone Node shell
+gone Terminal on
 press :
 type ssh worker-1 cat note | tr a-z A-Z; exit 3
 press enter

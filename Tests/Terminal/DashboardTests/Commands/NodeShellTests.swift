@@ -13,7 +13,7 @@ struct NodeShellTests {
     desk.press("3 i")
     desk.frame(keys: [.paste("systemctl is-active kubelet | tr a-z A-Z"), .enter])
     desk.settle()
-    #expect(desk.text.contains("Node shell: root@") && desk.text.contains("ACTIVE"))
+    #expect(desk.text.contains("Terminal on ") && desk.text.contains("ACTIVE"))
     #expect(desk.state.geometry.shell.height >= 15)
   }
 

@@ -22,12 +22,12 @@ struct PodShellTests {
 
   @Test mutating func oneKeyOpensItAndExitClosesIt() {
     enter("exit")
-    #expect(!desk.text.contains("Shell:"))
+    #expect(!desk.text.contains("Terminal in"))
     desk.press("4 i")
     desk.type("echo q$((6*8")
     desk.press("backspace 7 ) ) enter")
     desk.settle()
-    #expect(desk.text.contains("Shell: ") && desk.text.contains("Running"))
+    #expect(desk.text.contains("Terminal in") && desk.text.contains("Running"))
     #expect(desk.text.contains(" q42") && !desk.state.effects.contains(.quit))
     desk.press("ctrl-d")
     desk.settle()
@@ -50,7 +50,7 @@ struct PodShellTests {
     desk.command("fail node/\(try #require(pod).spec.nodeName)")
     #expect(desk.text.contains("connection lost"))
     desk.press("esc")
-    #expect(!desk.text.contains("Shell:"))
+    #expect(!desk.text.contains("Terminal in"))
   }
 
   @Test mutating func aRewindEndsItWithoutABranch() {
@@ -89,7 +89,7 @@ struct PodShellTests {
       for height in [16, 17, 20, 24, 34] {
         desk.height = height
         desk.frame()
-        #expect(desk.text.contains("Shell:"))
+        #expect(desk.text.contains("Terminal in"))
       }
     }
   }
@@ -97,7 +97,11 @@ struct PodShellTests {
   @Test func splitAndWideCharactersWrap() {
     var scrollback = Scrollback()
     for byte in "a日本語\r\nxyz\u{8}\u{8}Y".utf8 { scrollback.write([byte]) }
-    let (rows, cursor) = scrollback.rows(last: 9, columns: 4)
-    #expect(rows == ["a日", "本語", "xYz "] && cursor == Point(x: 2, y: 2))
+    let wrap = TerminalRows(columns: 4)
+    let lines = (scrollback.lines(after: 0) + [scrollback.currentLine]).map {
+      Transcript.Line(text: $0)
+    }
+    #expect(wrap.rows(of: lines).map { $0.map(\.text).joined() } == ["a日", "本語", "xYz"])
+    #expect(wrap.cursor(after: scrollback.head) == Point(x: 2, y: 0))
   }
 }

@@ -40,11 +40,12 @@ struct OwnKeyTests {
       let drills = try DrillLibrary().drills.filter { $0.id == "network-1" }
       let player = try DrillPlayer(drills, seed: 5, examSeconds: nil)
       desk.loop.edit { $0.updateSession { $0.play(player) } }
+      desk.press("ctrl-]")
     },
     // While a shell has the focus, keys are its text, as in any terminal.
     "shell": {
       $0.command("exec -it deploy/web -- sh")
-      $0.loop.edit { $0.state.modes.shell.isFocused = false }
+      $0.loop.edit { $0.state.modes.terminal.isFocused = false }
     },
   ]
 

@@ -299,7 +299,7 @@ struct Monkey {
     let old = (desk.width, desk.height)
     (desk.width, desk.height) = (80, 24)
     // A shell takes Esc itself.
-    for _ in 0..<40 { frame([desk.state.isInShell ? .ctrl("]") : .escape]) }
+    for _ in 0..<40 { frame([desk.state.isInTerminal ? .ctrl("]") : .escape]) }
     #expect(desk.state.overlays.isEmpty && desk.state.prompt == nil)
     #expect(desk.session.seek == nil || desk.state.isBooting)
     frame([.char("?")])

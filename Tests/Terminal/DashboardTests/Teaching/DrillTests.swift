@@ -19,7 +19,7 @@ import Testing
     let player = try #require(player)
     var desk = Desk(cold: Desk.options)
     desk.loop.edit { $0.updateSession { $0.play(player) } }
-    desk.press("space")
+    desk.press("ctrl-] space")
     return desk
   }
 
@@ -61,6 +61,7 @@ import Testing
 
   @Test func aCommandNeedsNoColon() throws {
     var desk = try desk()
+    desk.press("ctrl-]")
     for (line, output) in [("get svc checkout", "80/TCP"), ("kubectl get nodes", "control-plane")] {
       desk.type(line)
       desk.press("enter")
@@ -72,6 +73,7 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests))
   func aCommandThatIsTypedAfterTheEndIsNotTakenAsKeys() throws {
     var desk = try desk()
+    desk.press("ctrl-]")
     for line in [
       "kubectl set selector service checkout app=checkout", "drill wait 20s", "cat file",
     ] {

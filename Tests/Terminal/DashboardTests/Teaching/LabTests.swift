@@ -60,7 +60,7 @@ import Testing
     var desk = try desk(at: exercise)
     let lines = [
       "fail process/masters/kube-controller-manager", ":fail process/worker-1/kubelet",
-      "kill process/master-1/kube-scheduler", "heal all", "etcdctl snapshot save a.db",
+      ":kill process/master-1/kube-scheduler", "heal all", "etcdctl snapshot save a.db",
     ]
     for line in lines { desk.submit(line) }
     #expect(desk.text.contains("On a real cluster"), "\(desk.text)")
@@ -94,7 +94,7 @@ import Testing
     var desk = try desk(at: Self.takeover)
     let line = #"kubectl run db --image=redis --overrides='{"spec":{}}'"#
     desk.submit(line)
-    #expect(desk.text.contains("$ " + line), "\(desk.text)")
+    #expect(desk.text.contains("# " + line.prefix(60)), "\(desk.text)")
   }
 
   @Test func undoTakesBackLaterTicks() throws {
@@ -138,7 +138,7 @@ import Testing
   @Test func lettersAreTextUntilTheKeysAreGivenBack() throws {
     var desk = try desk(at: 0)
     desk.type("qef")
-    #expect(desk.text.contains("$ qef") && desk.state.effects.isEmpty, "\(desk.text)")
+    #expect(desk.text.contains("# qef") && desk.state.effects.isEmpty, "\(desk.text)")
     desk.press("ctrl-c ctrl-c ctrl-]")
     #expect(desk.state.effects.isEmpty)
     desk.press("q")

@@ -20,6 +20,8 @@ struct LearnersAccount {
 
   var state: PrivateFolder { PrivateFolder(top.url.path + "/state") }
 
+  var machine: UserMachine { UserMachine(folder: path("."), state: state) }
+
   func path(_ name: String) -> String { top.url.appending(path: "work/" + name).standardized.path }
 
   func write(_ text: String, to name: String) throws {
@@ -38,7 +40,7 @@ struct LearnersAccount {
     var desk = Desk(cold: Desk.options)
     desk.frameMicroseconds = 100_000
     desk.loop.edit {
-      $0.session.set(.machine(UserMachine(folder: path("."), state: state)))
+      $0.session.set(.machine(machine))
       $0.session.set(.progress(file == nil ? progress : progress.forAnotherLearner))
       if let file { $0.session.set(.answers(file.sheets)) }
       $0.session.set(.savedLessons(SavedLessons(in: state, answers: file)))

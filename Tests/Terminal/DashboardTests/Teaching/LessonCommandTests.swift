@@ -46,7 +46,7 @@ struct LessonCommandTests {
     desk.press("ctrl-g ctrl-g")
     let y = try #require(desk.lines.firstIndex { $0.contains("expose deployment NAME") })
     desk.frame(keys: [.mouse(MouseEvent(.press, at: Point(x: 20, y: y)))])
-    #expect(desk.text.contains("$ kubectl expose deployment NAME --port=PORT"), "\(desk.text)")
+    #expect(desk.text.contains("# kubectl expose deployment NAME --port=PORT"), "\(desk.text)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aSolvedTaskDoesNotPauseOnAFailure() throws {
@@ -59,7 +59,6 @@ struct LessonCommandTests {
     #expect(!desk.text.contains("fail"), "\(desk.text)")
   }
 
-  /// The keys arrive at once, before the shell has echoed any.
   @Test(arguments: [
     ("kubectl desc\tdeploym\tw\t", "kubectl describe deployment web "),
     ("k -n kube-sy\tget deploy cored\t", "k -n kube-system get deploy coredns "),
@@ -72,6 +71,6 @@ struct LessonCommandTests {
     desk.watch(seconds: 1)
     desk.frame(keys: typed.unicodeScalars.map { $0 == "\t" ? .tab : .char($0) })
     desk.watch(seconds: 1)
-    #expect(desk.state.status.shell?.typedLine == line, "\(desk.text)")
+    #expect(desk.terminal.input.text == line, "\(desk.text)")
   }
 }

@@ -77,7 +77,7 @@ import Testing
       switch mishap {
       case .quit, .kill: try restart(quitting: mishap == .quit)
       case .reset:
-        desk?.work("reset")
+        desk?.work(":reset")
         if stepsDone != 0 { faults.append("no reset") }
         try sometimesRestart()
         desk?.work("undo")
