@@ -16,6 +16,7 @@
   X(writing_lessons_page, "writing-lessons") \
   X(writing_drills_page, "writing-drills") \
   X(drills_page, "drills") \
+  X(terminal_page, "terminal") \
   X(workstation_page, "workstation") \
   X(node_shell_page, "node-shell") \
   X(kubeadm_page, "kubeadm") \
@@ -88,6 +89,9 @@ static const unsigned char writing_drills_page[] = {
 };
 static const unsigned char drills_page[] = {
 #embed "../../Manual/drills.md" suffix(, 0)
+};
+static const unsigned char terminal_page[] = {
+#embed "../../Manual/terminal.md" suffix(, 0)
 };
 static const unsigned char workstation_page[] = {
 #embed "../../Manual/workstation.md" suffix(, 0)
