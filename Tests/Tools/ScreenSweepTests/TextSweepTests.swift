@@ -29,6 +29,12 @@ import Testing
     #expect(sweep.breaches.map(\.text) == [])
   }
 
+  /// The pod loses its IP before its endpoint goes.
+  @Test func aRebootBreaksNoRule() throws {
+    let sweep = TextSweep(try story(.shell("reboot", host: "worker-2")))
+    #expect(sweep.breaches.map(\.text) == [])
+  }
+
   @Test func aMissingTitleAndALostSquareAreFound() throws {
     var frames = 0
     let sweep = TextSweep(try story(.kubectl("scale deployment web --replicas=4"))) { screen in

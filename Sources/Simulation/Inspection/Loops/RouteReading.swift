@@ -5,12 +5,10 @@ import KubeProxy
 
 /// Reads the rows of the EndpointSlices and of kube-proxy.
 struct RouteReading {
-  /// A StatefulSet's next pod has the same name, and another address.
-  private struct Address: Hashable, Comparable {
+  /// A StatefulSet's next pod has the same name. A pod whose node has rebooted has another IP, or none.
+  private struct Address: Hashable {
     let pod: ObjectKey
-    let ip: String
-
-    static func < (a: Address, b: Address) -> Bool { (a.pod, a.ip) < (b.pod, b.ip) }
+    let uid: UID?
   }
 
   private struct Label: Hashable {
@@ -77,7 +75,7 @@ struct RouteReading {
     for group in workload.groups.indices {
       for (index, column) in workload.groups[group].enumerated() {
         guard let (tile, pod) = pods.first(where: { $0.0.key == column.pod }) else { continue }
-        let address = Address(pod: pod.key, ip: pod.status.podIP)
+        let address = Address(pod: pod.key, uid: pod.metadata.uid)
         let isDue = service.selects(pod) && pod.isEndpoint(of: service)
         workload.groups[group][index][.endpoints] =
           listed.contains(address) ? .has(tile.facts) : isDue ? .lacks : .blank
@@ -86,7 +84,7 @@ struct RouteReading {
           routes.contains(address) ? .has(tile.facts) : lacksRule ? .lacks : .blank
       }
     }
-    unknown.formUnion(routes.filter { world.object(.pod, $0.pod)?.pod?.status.podIP != $0.ip })
+    unknown.formUnion(routes.filter { world.object(.pod, $0.pod)?.metadata.uid != $0.uid })
     if own.count > 1 { workload.notes[.endpoints] = "shows the Service " + service.key.name }
     workload.rulesDiffer = rules.contains { $0 != rules[0] }
     if service.spec.isHeadless {
@@ -142,16 +140,22 @@ struct RouteReading {
     let all = service.spec.ports.flatMap {
       EndpointChoice(slices, portName: $0.name).backends(onlyOn: nil)
     }
+    let targets = slices.compactMap(\.endpointSlice).flatMap(\.endpoints).map {
+      ($0.addresses.first, $0.targetRef?.uid)
+    }
+    let uids = Dictionary(targets) { first, _ in first }
     return Set(
-      all.compactMap { backend in backend.target.map { Address(pod: $0, ip: backend.ip) } })
+      all.compactMap { backend in
+        backend.target.map { Address(pod: $0, uid: uids[backend.ip] ?? nil) }
+      })
   }
 
   private static func ready(in slices: [APIObject]) -> Set<Address> {
     let endpoints = slices.compactMap(\.endpointSlice).flatMap(\.endpoints)
     return Set(
       endpoints.filter { $0.ready != false }.compactMap { endpoint in
-        guard let pod = endpoint.targetRef, let ip = endpoint.addresses.first else { return nil }
-        return Address(pod: ObjectKey(namespace: pod.namespace, name: pod.name), ip: ip)
+        guard let pod = endpoint.targetRef else { return nil }
+        return Address(pod: ObjectKey(namespace: pod.namespace, name: pod.name), uid: pod.uid)
       })
   }
 }

@@ -1,4 +1,5 @@
 import Basics
+import Engine
 
 /// A duration of something that goes on must keep up with the clock.
 enum DurationRule {
@@ -21,21 +22,31 @@ enum DurationRule {
   /// One that has become shorter belongs to something new.
   ///
   /// - Parameter hasSteps: whether anything was done in between, which may look like an earlier action.
+  /// - Parameter newSilences: the seconds of each that has begun in between, after a last heartbeat.
   static func breaches(
-    from earlier: DrawnScreen, to later: DrawnScreen, after passed: Span, hasSteps: Bool
-  )
-    -> [String]
-  {
+    from earlier: DrawnScreen, to later: DrawnScreen, after passed: Span, hasSteps: Bool,
+    newSilences: [Int]
+  ) -> [String] {
     guard passed > .seconds(1) else { return [] }
     let before = durations(in: earlier).merging(hasSteps ? [:] : ages(in: earlier)) { old, _ in old
     }
     let after = durations(in: later).merging(ages(in: later)) { old, _ in old }
     return after.sorted { $0.key < $1.key }.compactMap { subject, new in
       guard let old = before[subject], new.seconds >= old.seconds else { return nil }
+      let isNew =
+        subject.hasPrefix("silence") && newSilences.contains { abs($0 - new.seconds) <= 1 }
+      guard !isNew else { return nil }
       let lag = Int(passed.wholeSeconds) - (new.seconds - old.seconds)
       guard lag > max(old.precision, new.precision) else { return nil }
       return "\(subject) went from \(old.seconds)s to \(new.seconds)s in \(passed.wholeSeconds)s"
     }
+  }
+
+  /// Those of the nodes that were heard after `start`, and have missed a heartbeat since.
+  static func silences(in world: World, begunAfter start: Tick) -> [Int] {
+    let period = Span.seconds(10)
+    return world.hosts.compactMap { world.heartbeats.nodes[$0.id].wrappedValue }
+      .filter { $0 > start && world.now - $0 > period }.map { (world.now - $0).wholeSeconds }
   }
 
   private static func ages(in screen: DrawnScreen) -> [String: Duration] {

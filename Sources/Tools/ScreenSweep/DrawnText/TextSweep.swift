@@ -93,6 +93,8 @@ package struct TextSweep: Sendable {
     let isQuiet = moment.timeline.world.trace.after(TraceID(earlier.timeline.world.trace.total))
       .allSatisfy(\.record.note.isRoutine)
     let deliveries = moment.timeline.world.events - earlier.timeline.world.events
+    let newSilences = DurationRule.silences(
+      in: moment.timeline.world, begunAfter: earlier.timeline.now)
     for (size, screen) in moment.screens.enumerated() {
       func note(_ rule: Rule, _ texts: [String]) {
         guard let text = texts.first, !breaches.contains(where: { $0.rule == rule }) else { return }
@@ -107,7 +109,7 @@ package struct TextSweep: Sendable {
       note(
         .durations,
         DurationRule.breaches(
-          from: before, to: screen, after: passed, hasSteps: !isQuiet))
+          from: before, to: screen, after: passed, hasSteps: !isQuiet, newSilences: newSilences))
       if let step {
         note(.next, NextRule.breaches(in: before, reaching: step, afterDeliveries: deliveries))
       }
