@@ -119,7 +119,7 @@ import Testing
     let hint = try ada.ends(of: "deployment NAME").start
     try ada.drag(from: hint, to: hint)
     try eventually("no prompt on:\n\(ada.text)") {
-      try ada.text.contains(/\n \$ kubectl expose deployment NAME --port=PORT\s/)
+      try ada.text.contains(/# kubectl expose deployment NAME --port=PORT\s/)
     }
     try ada.picture("page-clicked")
     try ada.press("u", modifiers: 2)

@@ -55,6 +55,9 @@ struct LayerKey<Owner: Layer> {
   let hint: ModeHint?
   let perform: (inout Owner, Key) -> [LayerAction]
 
+  /// Whether it has no key, and only names a word in the footer.
+  var isOnlyHint: Bool { if case .reserved([]) = trigger { true } else { false } }
+
   init(
     _ trigger: Trigger, _ title: String, if isOn: Bool = true, hint: ModeHint? = nil,
     perform: @escaping (inout Owner, Key) -> [LayerAction]

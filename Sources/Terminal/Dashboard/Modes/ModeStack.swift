@@ -41,7 +41,8 @@ extension Mode {
   func hints(in context: LayerContext, _ glyphs: Glyphs) -> [(hint: HintLine.Hint, key: Key?)] {
     keys(in: context).compactMap { row in
       let keys = row.keys(in: context.keys)
-      guard row.isOn, let hint = row.hint, let label = hint.label ?? keys.first?.label(glyphs)
+      guard row.isOn, let hint = row.hint, !keys.isEmpty || row.isOnlyHint,
+        let label = hint.label ?? keys.first?.label(glyphs)
       else { return nil }
       let isChoice = keys.count > 1 && hint.label != nil
       return (

@@ -42,8 +42,8 @@ extension CommandState {
   /// A terminal says nothing of an exit code.
   var transcriptLines: [Transcript.Line] {
     let printed = CommandOutput.printedLines(of: self).flatMap(\.runs)
-    let remark = ending == "interrupted" ? "^C" : ending
-    let remarks = [remark].compactMap(\.self).filter { !$0.hasPrefix("exit code") }
+    let hasShellExited = traits.contains(.onNode) && progress != .interrupted
+    let remarks = hasShellExited ? [] : [ending == "interrupted" ? "^C" : ending].compactMap(\.self)
     return printed.map { Transcript.Line(text: $0.text, role: $0.role) }
       + remarks.map { Transcript.Line(text: $0, role: .dim) }
   }

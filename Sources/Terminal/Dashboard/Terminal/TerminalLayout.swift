@@ -12,7 +12,7 @@ struct TerminalLayout {
   /// From this height of the screen on, it may have half of that.
   static let roomyHeight: Int = 30
   private static let widthForBeside: Int = 140
-  private static let lessonWidths: ClosedRange<Int> = 80...100
+  private static let widestLesson: Int = 100
   /// Its title and its prompt.
   private static let leastRows: Int = 2
   private static let rowsUnderSteps: Int = 8
@@ -24,7 +24,7 @@ struct TerminalLayout {
     guard context.hasTerminal, context.lesson != nil, !context.isBlind, !context.isBig,
       !context.modes.lesson.isHidden || context.isUnderBanner, width >= widthForBeside
     else { return nil }
-    return min(max(width / 2, lessonWidths.lowerBound), lessonWidths.upperBound)
+    return min(width / 2, widestLesson)
   }
 
   /// The rows that the view leaves it, whatever is typed.

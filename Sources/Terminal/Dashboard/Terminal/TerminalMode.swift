@@ -161,7 +161,7 @@ struct TerminalMode: Mode {
     default:
       // A letter answers an open question only where no command has been begun.
       let isAnswer = context.lesson?.openPrediction?.option(lettered: key.text) != nil
-      return isAnswer && session.input.isEmpty && context.status.shell == nil
+      return isAnswer && !isOpen && session.input.isEmpty && context.status.shell == nil
     }
   }
 
@@ -214,9 +214,9 @@ struct TerminalMode: Mode {
       session.pager?.scroll(by: -change, height: area.height - 1)
       return []
     }
-    let wanted = scroll + change
+    let wanted = max(scroll + change, 0)
     let lines = session.lines(last: wanted + area.height, in: context)
-    let rows = TerminalRows(columns: area.width).rows(of: lines)
+    let rows = TerminalRows(columns: max(area.width, 1)).rows(of: lines)
     scroll = max(min(wanted, rows.count + 1 - area.height), 0)
     return []
   }

@@ -103,7 +103,7 @@ struct TerminalSession: Sendable {
     transcript.print(reason, .error)
     lastExitCode = 1
     // They were meant for another machine.
-    if line.hasPrefix("ssh ") { dropHeld() }
+    if line.split(separator: " ").first == "ssh" { dropHeld() }
   }
 
   /// Reads what has been printed. A shell that has ended is closed, unless it is all that there is to read.
@@ -134,8 +134,8 @@ struct TerminalSession: Sendable {
   private mutating func openPagerIfDue(in context: LayerContext) {
     guard awaitsPager, standing(in: context.status) == .atPrompt else { return }
     awaitsPager = false
-    let isOnlyError = transcript.lastOutput.only?.hasSuffix("No such file or directory") == true
-    guard !isOnlyError else { return }
+    // A single line is mostly an error, which the real one does not page either.
+    guard transcript.lastOutput.count > 1 else { return }
     pager = Pager(transcript.takeOutput(), columns: max(context.geometry.shell.width, 1))
   }
 

@@ -75,12 +75,11 @@ struct TerminalView {
     if context.status.shell?.ending != nil {
       return [canvas.span(context.isInTerminal ? "Enter" : "Esc", .hintKey), Span(" Close")]
     }
-    guard context.isInTerminal else {
-      return offer(context.keepsTerminal ? .leaveShell : .podShell, "Type here")
-    }
     let isUnused =
       context.isBlind && session.transcript.lines.isEmpty && context.status.shell == nil
-    return isUnused ? [Span("the views are hidden, so start with kubectl get nodes")] : []
+    if isUnused { return [Span("the views are hidden, so start with kubectl get nodes")] }
+    guard !context.isInTerminal else { return [] }
+    return offer(context.keepsTerminal ? .leaveShell : .podShell, "Type here")
   }
 
   private func page(of pager: Pager, in area: Rect) -> ([Row], Point?) {

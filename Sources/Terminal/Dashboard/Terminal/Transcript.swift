@@ -72,7 +72,7 @@ struct Transcript: Sendable {
       print("(\(missed) earlier lines omitted)", .dim)
     }
     shell = (scrollback.lineCount, scrollback.clearings)
-    append(ended.map { line(of: $0) })
+    append(ended.flatMap { lines(of: $0) })
     let current = scrollback.currentLine
     if openPrompt == nil, Self.promptEnds.contains(where: current.hasSuffix) {
       openPrompt = current
@@ -83,11 +83,14 @@ struct Transcript: Sendable {
   mutating func endShell(with scrollback: Scrollback) {
     follow(scrollback)
     let rest = scrollback.currentLine
-    if !rest.isEmpty { append([line(of: rest)]) }
+    if !rest.isEmpty { append(lines(of: rest)) }
   }
 
-  private mutating func line(of text: String) -> Line {
-    guard let prompt = openPrompt.take(), text.hasPrefix(prompt) else { return Line(text: text) }
-    return Line(prompt: prompt, text: String(text.dropFirst(prompt.count)))
+  /// Output that lacks its line break stands before the next prompt.
+  private mutating func lines(of text: String) -> [Line] {
+    guard let head = openPrompt.take(), text.hasPrefix(head) else { return [Line(text: text)] }
+    let start = head.ranges(of: "root@").last?.lowerBound ?? head.startIndex
+    let output = start == head.startIndex ? [] : [Line(text: String(head[..<start]))]
+    return output + [Line(prompt: String(head[start...]), text: String(text.dropFirst(head.count)))]
   }
 }

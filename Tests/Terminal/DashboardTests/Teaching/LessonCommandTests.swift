@@ -63,7 +63,7 @@ struct LessonCommandTests {
     ("kubectl desc\tdeploym\tw\t", "kubectl describe deployment web "),
     ("k -n kube-sy\tget deploy cored\t", "k -n kube-system get deploy coredns "),
     ("echo | kubectl cordon worker-2\t", "echo | kubectl cordon worker-2 "),
-    ("cat /etc/hostn\t", "cat /etc/hostname "),
+    ("cat /etc/os-rel\t", "cat /etc/os-release "),
   ])
   func tabCompletesInTheTerminal(typed: String, line: String) {
     var desk = Desk()

@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test(arguments: ["undo", "redo"]) func aResetCanBeUndoneAfterAKill(line: String) throws {
-    try doTwoSteps("a.yaml", then: "reset")
+    try doTwoSteps("a.yaml", then: ":reset")
     var desk = try open("a.yaml")
     #expect(desk.stepsDone == 0 && !desk.has(configMap: "note"))
     desk.work(line)
@@ -202,7 +202,7 @@ import Testing
 
   @Test func aFileThatACheckNamesCountsFromAnEarlierVisit() throws {
     var desk = try account.open("lab.yaml", answers: "a.yaml", at: .scene(1))
-    desk.work("echo mine > /opt/proof", "reset", "ls /opt", "answer kube-system")
+    desk.work("echo mine > /opt/proof", ":reset", "ls /opt", "answer kube-system")
     #expect(desk.stepsDone == 2, "\(desk.text)")
     #expect(try account.grade("a.yaml", scene: 1, of: desk) == [true, true])
   }

@@ -22,7 +22,7 @@ import Testing
     "echo --file=man<tab>", "expo<tab>", "cat p -n<left><left><left><tab>",
     "<up>", "<up><up>", "<up><up><down>", "draft<up><down>", "<ctrl-p><ctrl-p><ctrl-p><ctrl-n>",
     "<ctrl-r>pods<right>", "<ctrl-r>get<ctrl-r><left>", "<ctrl-r>first<ctrl-e> more",
-    "<ctrl-r>nodx<backspace><ctrl-f>", "kept<ctrl-r>get<ctrl-g>",
+    "<ctrl-r>nodx<backspace><ctrl-e>", "kept<ctrl-r>get<ctrl-g>",
     "ls <alt-.>", "ls <alt-.><alt-.>", "ls <alt-.><alt-.><alt-.>",
     "one two<ctrl-a>x<ctrl-e>y", "one two<home><right><delete><end><backspace>",
     "ab<ctrl-b><ctrl-b><ctrl-f><ctrl-d>", "abc<ctrl-t>", "abc<left><left><ctrl-t>",
@@ -71,7 +71,7 @@ import Testing
     try #require(expected.count == Self.typings.count)
     let account = try LearnersAccount()
     var start = Desk.atTerminal(in: account)
-    for line in [login] + Self.setUp { start.enter(line) }
+    for line in [login] + Self.setUp { start.run(line) }
     try #require(start.text.contains(login.isEmpty ? "workstation:~/keys#" : "worker-1:~/keys#"))
     for (typing, line) in zip(Self.typings, expected) {
       var desk = start

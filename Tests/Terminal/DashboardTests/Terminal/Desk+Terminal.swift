@@ -23,7 +23,7 @@ extension Desk {
     repeat { settle() } while state.hasHeldInputReady
   }
 
-  mutating func enter(_ lines: String...) {
+  mutating func run(_ lines: String...) {
     for line in lines { send(line.unicodeScalars.map(Key.char) + [.enter]) }
   }
 }

@@ -21,16 +21,16 @@ struct TerminalTests {
     desk.send([
       .paste("hostname\nssh master-1\nhostname\nssh worker-1\nhostname\nexit\nexit\nhostn")
     ])
-    desk.enter("ame")
+    desk.run("ame")
     let hosts = desk.printed.filter { !$0.contains(" ") && !$0.isEmpty && $0 != "logout" }
     #expect(hosts == ["workstation", "master-1", "worker-1", "workstation"], "\(desk.text)")
   }
 
   @Test mutating func linesForANodeThatDoesNotAnswerAreNotRunHere() {
-    desk.enter(":fail node/worker-1")
+    desk.run(":fail node/worker-1")
     desk.send([.paste("ssh worker-1\ntouch made\n")])
     #expect(desk.text.contains("not run: touch made"), "\(desk.text)")
-    desk.enter("ls made")
+    desk.run("ls made")
     #expect(desk.printed.last?.contains("No such file") == true, "\(desk.text)")
   }
 
@@ -40,39 +40,39 @@ struct TerminalTests {
     ("sudo export A=1", "sudo: export: command not found"), ("!nothing", "event not found"),
   ])
   mutating func theShellsWordsComeFirst(line: String, answer: String) {
-    desk.enter(line)
+    desk.run(line)
     #expect(desk.printed.joined().contains(answer), "\(desk.text)")
     #expect(!desk.text.contains("for \"kubectl\""), "\(desk.text)")
   }
 
   @Test mutating func aLineKnowsHowTheLastOneEnded() {
-    desk.enter("kubectl get pod none", "echo ended $?", "cd /etc; A=7", "echo $A in $PWD $?")
+    desk.run("kubectl get pod none", "echo ended $?", "cd /etc; A=7", "echo $A in $PWD $?")
     #expect(desk.printed.suffix(2) == ["ended 1", "7 in /etc 0"])
     #expect(desk.text.contains("root@workstation:/etc# "), "\(desk.text)")
   }
 
   @Test mutating func aLoginShellOfSudoStartsAtHome() {
-    desk.enter("ssh master-1", "cd /etc", "sudo -i", "pwd", "exit", "pwd")
+    desk.run("ssh master-1", "cd /etc", "sudo -i", "pwd", "exit", "pwd")
     #expect(desk.printed.filter { $0.first == "/" } == ["/root", "/etc"], "\(desk.text)")
   }
 
   @Test mutating func aDashboardCommandWorksInsideSSH() {
-    desk.enter("ssh master-1", ":fail node/worker-1", "hostname")
+    desk.run("ssh master-1", ":fail node/worker-1", "hostname")
     #expect(desk.session.timeline.world.host(named: "worker-1")?.isPowered == false)
     #expect(desk.printed.last == "master-1", "\(desk.text)")
   }
 
   @Test(arguments: ["", "ssh worker-1"]) mutating func lessPagesAndSearches(login: String) {
-    desk.enter(login, "seq 1000 1200 | less")
+    desk.run(login, "seq 1000 1200 | less")
     #expect(desk.text.contains("1000") && !desk.text.contains("1030"), "\(desk.text)")
     desk.press("space")
     #expect(desk.text.contains("1030") && !desk.text.contains(" 1000"), "\(desk.text)")
-    desk.enter("/1150")
-    #expect(desk.text.contains("1151") && !desk.text.contains("1149"), "\(desk.text)")
+    desk.run("/1150")
+    #expect(desk.lines[desk.state.geometry.shell.y].contains("1150"), "\(desk.text)")
     desk.press("G")
     #expect(desk.text.contains("(END)"), "\(desk.text)")
     desk.press("q")
-    desk.enter("echo back")
+    desk.run("echo back")
     #expect(desk.printed.last == "back" && !desk.printed.contains("1100"), "\(desk.text)")
   }
 
@@ -82,7 +82,7 @@ struct TerminalTests {
   }
 
   @Test mutating func theFirstLineOfALongOutputStaysInSight() {
-    desk.enter("seq 1000 1200")
+    desk.run("seq 1000 1200")
     #expect(["# seq 1000 1200", " 1000", " 1200"].allSatisfy(desk.text.contains), "\(desk.text)")
   }
 
@@ -90,7 +90,7 @@ struct TerminalTests {
   func theLabsTerminalHasHalfOfTheScreen(width: Int, height: Int) throws {
     var lab = try account.open("lab", at: .scene(0))
     (lab.width, lab.height) = (width, height)
-    lab.enter("seq 30", "true")
+    lab.run("seq 30", "true")
     let titleRows = 1
     #expect(lab.state.geometry.shell.height + titleRows >= height / 2, "\(lab.text)")
   }
