@@ -11,7 +11,7 @@ cluster: {masters: 3, workers: 2}
 scenes:
   - title: What runs where
     stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kube-proxy]
-    say: Type each step's command below. If a step shows none, Ctrl-G helps.
+    say: Type each step's command in the terminal. If a step shows none, Ctrl-G helps.
     steps:
       - goal: How many nodes have the role control-plane? These are the masters.
         commands: kubectl get nodes

@@ -78,7 +78,7 @@ extension AppState {
         modes.terminal.focus(typing: text)
       case .ask(let text):
         ask(.command)
-        withMode(\.prompt) { $0.type(.paste(text), in: $1) }
+        withMode(\.prompt) { $0.type(.paste(String(text.trimmingPrefix(":"))), in: $1) }
       case .prompt(let kind, let text): ask(kind, text: text)
       case .enter(let lines): enter(lines)
       case .narrow(let text): narrow(to: text)

@@ -7,6 +7,13 @@ struct QuotedCommand {
   /// For the command line.
   let line: String
 
+  /// With a colon if its word is the shell's too, as `kill` is.
+  private var lineForTerminal: String {
+    let word = String(line.prefix { $0 != " " })
+    let isBoth = CommandWord.names.contains(word) && CommandVocabulary.shellCommands.contains(word)
+    return isBoth || word == "reset" ? ":" + line : line
+  }
+
   /// Without backticks, a command ends at punctuation or where the sentence goes on.
   private static let prose: Set<Substring> = [
     "again", "and", "as", "but", "for", "if", "in", "is", "lists", "on", "or", "prints", "shows",
@@ -65,6 +72,6 @@ struct QuotedCommand {
     guard range.overlaps(row) else { return nil }
     let shared = range.clamped(to: row)
     let start = TextWidth.of(String(text[row.lowerBound..<shared.lowerBound]))
-    return (start..<start + TextWidth.of(String(text[shared])), line)
+    return (start..<start + TextWidth.of(String(text[shared])), lineForTerminal)
   }
 }

@@ -129,7 +129,8 @@ struct TerminalMode: Mode {
     if !context.isInTerminal, let actions = keepForLater(key, in: context) { return actions }
     guard context.showsTerminal else { return nil }
     // The output of a teacher's command gives way to typing.
-    if isFocused, context.overlays.showsOutput, context.status.isShellOpen, !key.text.isEmpty {
+    let isCovered = context.overlays.showsOutput && (isOpen || context.status.isShellOpen)
+    if isFocused, isCovered, !key.text.isEmpty {
       return [.closeOverlays, .press(key)]
     }
     guard context.overlays.isEmpty else { return nil }
