@@ -7,8 +7,9 @@ press > > >
 press :
 type topology external
 press enter
-see stacked etcd: kubectl and self-repair have been down
-see Self-repair was down for
+see What stacked etcd and external etcd cost
+see kubectl | down
+see kubectl | unreliable | ok
 press page-down
 see etcd quorum | LOST, 1 of 3 | yes, 3 of 3
 see API servers | 0 of 3 ready | 1 of 3 ready

@@ -22,6 +22,22 @@ extension Desk {
   mutating func typeCommands(of step: TaskStep) {
     let done = stepsDone
     for command in step.commands { submit(session.lesson?.figures.fill(command) ?? "") }
+    skipWait(afterSteps: done)
+  }
+
+  mutating func pasteCommands(of step: TaskStep) {
+    let lines = step.commands.map { (session.lesson?.figures.fill($0) ?? "") + "\n" }
+    frame(keys: [.paste(lines.joined())])
+    var frames = 0
+    repeat {
+      for _ in 0..<4 { frame() }
+      frames += 4
+    } while frames < 2_000
+      && (!terminal.held.isEmpty || terminal.standing(in: state.status) != .atPrompt)
+  }
+
+  /// Presses PgDn if the step still waits for the cluster.
+  mutating func skipWait(afterSteps done: Int) {
     guard stepsDone == done, session.lesson?.progress?.shortfall(in: state.timeline.world) != nil
     else { return }
     press("page-down")

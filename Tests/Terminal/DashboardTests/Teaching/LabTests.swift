@@ -55,6 +55,24 @@ import Testing
     #expect(try !isSolvedByGrade(desk) { $0.replacing("finding: \"", with: "finding: \"x") })
   }
 
+  @Test(arguments: Repository.sweep(exercises, takingEvery: 4), [(80, 24), (160, 48)])
+  func itsBlocksCanBePasted(exercise: Int, size: (Int, Int)) throws {
+    var desk = try desk(at: exercise)
+    (desk.width, desk.height) = size
+    while let step = desk.currentStep {
+      let done = desk.stepsDone
+      desk.pasteCommands(of: step)
+      let latest = desk.terminal.transcript.lines.suffix(desk.terminal.transcript.latestCount)
+      for (command, first) in zip(latest, latest.dropFirst()) where command.isTyped {
+        let start = first.text.prefix(20).prefix { $0 != "\t" }
+        #expect(desk.text.contains(start) || start.isEmpty, "\(command.text)\n\(desk.text)")
+      }
+      desk.skipWait(afterSteps: done)
+      if step.finding != nil { desk.submit("answer " + desk.finding(of: step)) }
+      try #require(desk.stepsDone == done + 1, "\(desk.text)")
+    }
+  }
+
   @Test(arguments: Repository.sweep(exercises, takingEvery: 3))
   func neitherTheSimulatorsCommandsNorWaitingSolveAnExercise(exercise: Int) throws {
     var desk = try desk(at: exercise)

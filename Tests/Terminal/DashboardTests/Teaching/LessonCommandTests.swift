@@ -49,6 +49,16 @@ struct LessonCommandTests {
     #expect(desk.text.contains("# kubectl expose deployment NAME --port=PORT"), "\(desk.text)")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aClickedKillIsTheDashboards() throws {
+    var desk = Desk(cold: Desk.options)
+    let player = try LessonPlayer(builtIn: "tour3", scene: 5)
+    desk.loop.edit { $0.play(player) }
+    desk.frame()
+    let place = try #require(desk.last.geometry.lessonCommands.keys.first)
+    desk.frame(keys: [.mouse(MouseEvent(.press, at: Point(x: place.x, y: place.y)))])
+    #expect(desk.terminal.input.text.hasPrefix(":kill process/"), "\(desk.text)")
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func aSolvedTaskDoesNotPauseOnAFailure() throws {
     var desk = try task()
     desk.type(":expose deployment web --port=80")

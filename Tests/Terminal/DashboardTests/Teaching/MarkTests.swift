@@ -171,13 +171,13 @@ struct MarkTests {
   @Test func aBlockedCommandOutlastsAFailedCheck() throws {
     var desk = desk(at: try Self.teachersTask(0))
     desk.enter("create configmap other")
-    desk.enter("wait configmap/go --for=create --timeout=1h\ncreate configmap note")
+    desk.enter("wait configmap/go --for=create --timeout=1h")
     desk.frame(keys: [.escape, .pageDown])
     _ = watch(&desk)
     #expect(desk.text.contains("Not solved yet"), "\(desk.text)")
     desk.enter("create configmap go")
     _ = watch(&desk)
-    #expect(desk.session.command?.text == "configmap/note created\n", "\(desk.text)")
+    #expect(desk.printed.contains("configmap/go condition met"), "\(desk.text)")
   }
 
   /// The answers of 0.8.0 for these lines, which end as soon as `frames` have passed.

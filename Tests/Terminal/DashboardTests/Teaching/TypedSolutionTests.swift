@@ -32,6 +32,7 @@ struct TypedSolutionTests {
           continue
         }
         var line = "\(step.verb) \(json.string(step.verb))"
+        if step.verb == "kill" { line = ":" + line }
         if step.verb == "ssh" {
           line = line.trimmingPrefix("ssh workstation") + " " + json.string("run")
         }

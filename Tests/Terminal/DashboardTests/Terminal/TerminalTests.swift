@@ -35,7 +35,7 @@ struct TerminalTests {
   }
 
   @Test(arguments: [
-    ("get nodes", "control-plane"), ("man ls", "--help"), ("kill", "kill"),
+    ("get nodes", "control-plane"), ("man ls", "--help"), ("kill %1", "not simulated"),
     ("history", "    1  history"), ("sudo cd /etc", "sudo: cd: command not found"),
     ("sudo export A=1", "sudo: export: command not found"), ("!nothing", "event not found"),
   ])
